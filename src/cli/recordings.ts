@@ -6,7 +6,7 @@ import { pipeline } from 'node:stream/promises';
 import type { Source } from '../evidence/source.ts';
 import type { Evidence } from '../runner/collect.ts';
 import type { Plan } from '../runner/plan.ts';
-import { documentsToRecord, resourcesToRecord } from '../runner/recording-content.ts';
+import { completeForRecording } from '../runner/recording-content.ts';
 import { version } from '../version.ts';
 
 /**
@@ -53,9 +53,7 @@ interface FinishedRun {
  */
 export async function writeRecording(path: string, { evidence, planned, source }: FinishedRun): Promise<void> {
   const { writeKubefaultRecording } = await import('../sources/kubefault-recording-writer.ts');
-  const listed = new Set(evidence.tables.map(({ resource }) => resource.id));
-  await evidence.list(resourcesToRecord(planned).filter(({ id }) => !listed.has(id)));
-  for (const wants of documentsToRecord(evidence.tables)) await evidence.fetch(wants);
+  await completeForRecording(evidence, planned);
   await writeKubefaultRecording(path, {
     version,
     target: source.target,

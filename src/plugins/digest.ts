@@ -5,9 +5,9 @@ import { join, relative, sep } from 'node:path';
 /**
  * Returns a digest of all code below a folder: `sha256:` and 16 hexadecimal digits. The digest depends on names and
  * contents of the code files, not on times, fixtures or declarations of types. If two reports have the same digest, the
- * same checks made them. The digest also covers `texts`.
+ * same checks made them.
  */
-export async function digest(folder: string, texts: readonly string[] = []): Promise<string> {
+export async function digest(folder: string): Promise<string> {
   const hash = createHash('sha256');
   const entries = await readdir(folder, { withFileTypes: true, recursive: true });
   // An installed plugin is itself in a node_modules folder. Only a node_modules folder below it has other packages.
@@ -17,7 +17,5 @@ export async function digest(folder: string, texts: readonly string[] = []): Pro
     .map(entry => join(entry.parentPath, entry.name))
     .toSorted();
   for (const file of files) hash.update(`${relative(folder, file)}\0`).update(await readFile(file));
-  // The lengths keep the lists ['ab', 'c'] and ['a', 'bc'] apart.
-  for (const text of texts) hash.update(`\0${text.length}\0${text}`);
   return `sha256:${hash.digest('hex').slice(0, 16)}`;
 }

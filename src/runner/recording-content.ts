@@ -15,7 +15,15 @@ import { Node } from '../resources/node.ts';
 import { Pod } from '../resources/pod.ts';
 import type { AnyResource } from '../resources/resource.ts';
 import { type ContainerStatus, containerStatuses, isFinished } from '../sdk/pods.ts';
+import type { Evidence } from './collect.ts';
 import { capabilityOf, type Plan } from './plan.ts';
+
+/** Reads the evidence that a recording keeps and that no check of the run has read. */
+export async function completeForRecording(evidence: Evidence, plan: Plan): Promise<void> {
+  const listed = new Set(evidence.tables.map(({ resource }) => resource.id));
+  await evidence.list(resourcesToRecord(plan).filter(({ id }) => !listed.has(id)));
+  for (const wants of documentsToRecord(evidence.tables)) await evidence.fetch(wants);
+}
 
 /**
  * The resources whose lists a recording keeps: every built-in resource that the run may read, and the resources of the

@@ -1,11 +1,12 @@
 import { execFile } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { promisify } from 'node:util';
+import { parseAllDocuments } from 'yaml';
 import { failure, reasonOf } from '../errors.ts';
 import { packageRoot } from '../package-root.ts';
-import { digest } from '../plugins/digest.ts';
 import { loadModule } from '../plugins/load-module.ts';
 import type { LoadedPlugin } from '../plugins/load-plugin.ts';
 import type { Proven } from '../testing/define-contract.ts';
@@ -19,10 +20,12 @@ export interface FoundScenario {
   /** The text of `healthy.yaml` and `fault.yaml`, if these files exist. */
   readonly healthy?: string;
   readonly fault?: string;
-  /** The files beside the folder that `scenario.ts` imports, without their extension: `clusters/scenarios/as-new`. */
+  /** The files that `scenario.ts` imports, without their extension: `clusters/scenarios/as-new`. */
   readonly imports: readonly string[];
-  /** This digest changes if the scenario, its imports or the code of its checks change. */
+  /** Changes if the steps or the manifests change. A proof and a recording are valid for one digest. */
   readonly digest: string;
+  /** The path of the recording of the fault. The file exists after a run with `--record`. */
+  readonly recording: string;
 }
 
 /** The folder of the scenarios, in the package of a plugin or beside its folder of checks. */
@@ -37,7 +40,7 @@ export async function findScenarios(plugins: readonly LoadedPlugin[]): Promise<r
     if (folder === undefined) continue;
     const entries = await readdir(folder, { withFileTypes: true });
     const names = entries.filter(entry => entry.isDirectory()).map(entry => entry.name);
-    for (const scenario of names.toSorted()) found.push(await load(join(folder, scenario), scenario, plugins));
+    for (const scenario of names.toSorted()) found.push(await load(join(folder, scenario), scenario));
   }
   return found;
 }
@@ -47,7 +50,7 @@ export async function findScenarios(plugins: readonly LoadedPlugin[]): Promise<r
  *
  * @throws KubefaultError if the folder has no scenario, or if the scenario breaks or repairs nothing.
  */
-async function load(folder: string, name: string, plugins: readonly LoadedPlugin[]): Promise<FoundScenario> {
+async function load(folder: string, name: string): Promise<FoundScenario> {
   const files = await readdir(folder);
   const path = scenarioModule(folder, name, files);
   const { default: scenario } = await loadModule(path).catch((error: unknown) => {
@@ -68,17 +71,21 @@ async function load(folder: string, name: string, plugins: readonly LoadedPlugin
     });
   if (fault === undefined && healthy === undefined && !scenario.repair)
     throw failure('ERR_SCENARIO', { place: path, reason: 'it repairs nothing: expected a step repair' });
-  const imported = await importedFiles(path);
-  const importedTexts = await Promise.all(imported.map(file => readFile(join(dirname(path), '..', file), 'utf8')));
-  const checkFolders = Object.keys(scenario.fails).flatMap(check => folderOf(check, plugins) ?? []);
-  const checkDigests = await Promise.all(checkFolders.map(checkFolder => digest(checkFolder)));
+  const code = await codeOf(
+    files
+      .filter(isCode)
+      .toSorted()
+      .map(file => join(folder, file)),
+  );
+  const imported = [...code.keys()].filter(file => dirname(file) !== folder);
   return {
     name,
     scenario,
     ...(healthy !== undefined && { healthy }),
     ...(fault !== undefined && { fault }),
-    imports: imported.map(file => `${scenariosFolder}/${withoutExtension(file)}`),
-    digest: await digest(dirname(path), [healthy ?? '', fault ?? '', ...checkDigests, ...importedTexts]),
+    imports: imported.map(file => `${scenariosFolder}/${withoutExtension(relative(dirname(folder), file))}`),
+    digest: digestOf([...code.values()], [healthy ?? '', fault ?? '']),
+    recording: join(folder, 'recording.tar.gz'),
   };
 }
 
@@ -95,21 +102,36 @@ function scenarioModule(folder: string, name: string, files: readonly string[]):
   return isBuiltin ? join(packageRoot, 'dist', scenariosFolder, name, 'scenario.js') : join(folder, file);
 }
 
-/** The files beside the folder of a scenario that the scenario imports, such as `as-new.ts`. */
-async function importedFiles(path: string): Promise<readonly string[]> {
-  const code = await readFile(path, 'utf8');
-  return [...code.matchAll(/ from ["']\.\.\/([^"']+)["']/g)].map(([, file = '']) => file);
+/** Reads files, and all files that they import by a relative path. Returns the texts by path. */
+async function codeOf(paths: readonly string[]): Promise<ReadonlyMap<string, string>> {
+  const code = new Map<string, string>();
+  const queue = new Set(paths);
+  for (const path of queue) {
+    const text = await readFile(path, 'utf8');
+    code.set(path, text);
+    const imported = [...text.matchAll(/ from ["'](\.[^"']+)["']/g)].map(([, file = '']) => join(dirname(path), file));
+    for (const file of imported.filter(existsSync)) queue.add(file);
+  }
+  return code;
 }
+
+const comments = /^ *(?:\/\/.*|\/\*[\s\S]*?\*\/)/gm;
+/** Fields of a scenario that change no cluster. The replay of the recording tests the expected findings. */
+const expectations = /^ {2}(?:title|fails|mayFail):.*\n(?:(?: {3}| {2}[}\]]).*\n)*/gm;
+
+/** Returns a digest of what a scenario does to a cluster. Comments, indentation and expectations do not count. */
+function digestOf(code: readonly string[], manifests: readonly string[]): string {
+  const steps = code.map(text => text.replace(comments, '').replace(expectations, '').replace(/\s+/g, ' ').trim());
+  const objects = manifests.map(text => parseAllDocuments(text).map(document => document.toJS() as unknown));
+  return `sha256:${createHash('sha256')
+    .update(JSON.stringify([steps, objects]))
+    .digest('hex')
+    .slice(0, 16)}`;
+}
+
+const isCode = (file: string): boolean => /\.[mc]?[jt]s$/.test(file);
 
 const withoutExtension = (file: string): string => file.replace(/\.[mc]?[jt]s$/, '');
-
-/** The folder of the check with this id. Undefined: no plugin has such a check. */
-function folderOf(check: string, plugins: readonly LoadedPlugin[]): string | undefined {
-  // The id of a check in a plugin begins with the name of the plugin: `acme:storage/volume-unbacked`.
-  const [, pluginName = 'kubefault', id = check] = /^(.+):(.+)$/.exec(check) ?? [];
-  const plugin = plugins.find(({ name }) => name === pluginName);
-  return plugin && Object.hasOwn(plugin.checks, id) ? join(plugin.root, id) : undefined;
-}
 
 const isScenario = (value: unknown): value is Scenario =>
   typeof value === 'object' && value !== null && 'title' in value && 'fails' in value;

@@ -2,11 +2,13 @@ import type { Read } from '../evidence/document-table.ts';
 import { anytime } from '../evidence/interval.ts';
 import type { Source } from '../evidence/source.ts';
 import type { Table } from '../evidence/table.ts';
+import type { Capability } from '../resources/capability.ts';
 import type { Cause } from '../results/cause.ts';
 import type { CheckResult } from '../results/result.ts';
 import { Evidence } from '../runner/collect.ts';
 import { parseOptions } from '../runner/parse-options.ts';
 import { allowedByDefault, plan } from '../runner/plan.ts';
+import { completeForRecording } from '../runner/recording-content.ts';
 import type { Registered } from '../runner/registry.ts';
 import { run } from '../runner/run.ts';
 import type { Pending } from '../sdk/define-plugin.ts';
@@ -25,6 +27,7 @@ export interface ClusterRun {
   readonly tables: readonly Table[];
   readonly documents: readonly Read[];
   readonly keeps: ReadonlySet<string>;
+  readonly allowed: readonly Capability[];
 }
 
 export interface RunChecksOptions {
@@ -37,6 +40,8 @@ export interface RunChecksOptions {
   readonly probeImage?: string | undefined;
   /** An earlier run on the same cluster, for checks with the capability `history`. */
   readonly earlier?: ClusterRun | undefined;
+  /** If true, the run reads all evidence that a recording keeps. */
+  readonly isRecorded?: boolean | undefined;
 }
 
 /** How long a run may wait for young problems, milliseconds. With a grace of 0, no problem is young. */
@@ -53,19 +58,29 @@ const ofMachine = [
   'node/filesystem-nearly-full',
 ];
 
+type ScenarioSettings = Pick<Scenario, 'allow' | 'fails' | 'options' | 'settings'>;
+
 /** Runs all checks on a cluster, like `kubefault run --profile all`, with the options that the scenario needs. */
 export async function runChecks(
   kubeconfig: string,
-  scenario: Pick<Scenario, 'allow' | 'fails' | 'options' | 'settings'>,
+  scenario: ScenarioSettings,
   options: RunChecksOptions,
 ): Promise<ClusterRun> {
-  const { registered, pending, grace, signal, probeImage, earlier } = options;
-  const allowed = new Set([...allowedByDefault, ...(scenario.allow ?? [])]);
-  if (!earlier) allowed.delete('history');
-  const skip = registered.map(({ id }) => id).filter(id => ofMachine.includes(id) && !(id in scenario.fails));
-  const planned = plan(registered, { checks: [], skip, profile: 'all', allowed });
+  const { signal, probeImage, earlier } = options;
+  const allowed = [...allowedByDefault, ...(scenario.allow ?? [])].filter(name => name !== 'history' || earlier);
   const live = await openLive({ kubeconfig, timeout: 30_000, userAgent: `kubefault/${version}`, signal, probeImage });
-  const source = earlier ? withHistory(live, recordingOf(earlier)) : live;
+  return await runChecksOn(earlier ? withHistory(live, recordingOf(earlier)) : live, allowed, scenario, options);
+}
+
+/** Runs all checks on a live cluster or a recording, and closes the source. */
+export async function runChecksOn(
+  source: Source,
+  allowed: readonly Capability[],
+  scenario: ScenarioSettings,
+  { registered, pending, grace, signal, isRecorded }: RunChecksOptions,
+): Promise<ClusterRun> {
+  const skip = registered.map(({ id }) => id).filter(id => ofMachine.includes(id) && !(id in scenario.fails));
+  const planned = plan(registered, { checks: [], skip, profile: 'all', allowed: new Set(allowed) });
   const evidence = new Evidence(source, planned, undefined);
   const results: CheckResult[] = [];
   let causes: readonly Cause[] = [];
@@ -87,10 +102,12 @@ export async function runChecks(
       if (event.type === 'check') results.push(event.result);
       if (event.type === 'end') causes = event.causes;
     }
+    if (isRecorded) await completeForRecording(evidence, planned);
   } finally {
     await source.close();
   }
-  return { results, causes, tables: evidence.tables, documents: evidence.documents.all(), keeps: planned.keeps };
+  const { tables, documents } = evidence;
+  return { results, causes, tables, documents: documents.all(), keeps: planned.keeps, allowed };
 }
 
 /** The lists of an earlier run, in the form of a recording. Checks with the capability `history` compare with them. */

@@ -18,7 +18,7 @@ export interface ScenarioResult {
   readonly took: Readonly<Partial<Record<Phase, number>>>;
   /** The phase that failed. */
   readonly failed?: {
-    readonly phase: Phase;
+    readonly phase: Phase | 'replay';
     /** The duration of the phase, seconds. */
     readonly waited: number;
     /** The problems at the end of the phase. */
@@ -107,13 +107,14 @@ export async function runScenario(
       const whole = await (options.runChecks ?? runChecks)(cluster.kubeconfig, scenario, {
         ...options,
         earlier: runs.healthy,
+        isRecorded: options.isRecorded && phase === 'fault',
       });
       const run = options.others ? withoutOthers(whole, options.others) : whole;
       const problems = phase === 'fault' ? disagreements(scenario, cluster.name, run) : unhealthy(run);
       if (problems.length === 0) runs[phase] = run;
       return problems;
     } catch (error) {
-      return [`the cluster could not be judged: ${messageOf(error)}`];
+      return [`the cluster could not be examined: ${messageOf(error)}`];
     }
   }
 }
@@ -189,7 +190,7 @@ function toolsFor(
         if (result !== false) return;
         await sleep(500, undefined, { signal });
       }
-      throw new Error(`${what} did not come about within 120 s: ${messageOf(lastError)}`);
+      throw new Error(`timed out after 120s waiting for ${what}: ${messageOf(lastError)}`);
     },
   };
 }

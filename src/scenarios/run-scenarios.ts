@@ -5,6 +5,7 @@ import { reasonOf } from '../errors.ts';
 import { ownCluster } from '../own-cluster.ts';
 import { packageRoot } from '../package-root.ts';
 import type { ScenarioCluster } from '../testing/define-scenario.ts';
+import { provideBusybox } from './busybox.ts';
 import type { FoundScenario } from './find-scenarios.ts';
 import { runChecks } from './run-checks.ts';
 import { runScenario, type ScenarioOptions, type ScenarioResult } from './run-scenario.ts';
@@ -92,7 +93,7 @@ export async function* runScenarios(
       });
     } catch (error) {
       if (options.signal.aborted) return;
-      const problems = [`its cluster could not be made or deleted: ${reasonOf(error)}`];
+      const problems = [`its cluster could not be created, prepared or deleted: ${reasonOf(error)}`];
       finish({
         scenario: found.name,
         took: {},
@@ -109,6 +110,7 @@ export async function* runScenarios(
    */
   async function runOnCluster(cluster: Cluster, job: ScenarioJob): Promise<void> {
     const kubernetes = await versionOf(options.kind, cluster.name);
+    await provideBusybox(options.kind, cluster.name);
     /** The scenarios that run now. With `--repeat`, a scenario is in the queue several times, but must run alone. */
     const running = new Set<string>();
     let hasFailed = false;

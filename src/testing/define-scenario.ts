@@ -45,8 +45,8 @@ export interface ExpectedFinding {
  * - repair: the step `repair` runs. If there is no such step, objects that only `fault.yaml` has are deleted. Then
  *   `healthy.yaml` is applied again.
  *
- * Manifests need no namespace. `<worker>` in a manifest stands for the full name of the Node `worker`. Images must
- * already be on the Nodes: `lab/box:1` is busybox.
+ * Manifests need no namespace. `<worker>` in a manifest stands for the full name of the Node `worker`. The Nodes
+ * have the image `busybox:1.35.0`. Load other images with `--load`.
  */
 export interface Scenario {
   /** The fault as a sentence, without a full stop. */

@@ -38,6 +38,7 @@ function world(
       {
         name: 'it',
         imports: [],
+        recording: '',
         digest: '',
         scenario: { title: 'it', fails: { 'node/not-ready': [{ on: 'Node <worker>', message: 'no' }] }, ...scenario },
         ...files,

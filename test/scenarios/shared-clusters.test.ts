@@ -63,6 +63,7 @@ t.test('at home is who finds everything in his own namespace, by the rules of an
     staysInNamespace({
       name: 'typo',
       imports: [],
+      recording: '',
       digest: '',
       scenario: {
         title: '',

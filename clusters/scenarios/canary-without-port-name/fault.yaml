@@ -10,7 +10,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: canary
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [httpd, -f, -p, '8080']
           ports: [{ containerPort: 8080 }]

@@ -2,7 +2,7 @@ import { defineScenario } from 'kubefault/testing';
 
 const definition = 'certificates.cert-manager.io';
 
-/** What cert-manager writes. The lab has only the definition of its resource. */
+/** What cert-manager writes. The cluster has only the definition of its resource. */
 const condition = {
   type: 'Ready',
   status: 'False',

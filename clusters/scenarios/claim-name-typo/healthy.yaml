@@ -1,3 +1,9 @@
+# The default StorageClass of kind would bind the Pod to one Node.
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata: { name: claim-name-typo }
+provisioner: kubernetes.io/host-path
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata: { name: db }
@@ -11,7 +17,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: db
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sleep, '1000000']
           resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }
@@ -21,4 +27,4 @@ spec:
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: { name: data }
-spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Mi } } }
+spec: { storageClassName: claim-name-typo, accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Mi } } }

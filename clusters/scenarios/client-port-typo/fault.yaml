@@ -10,7 +10,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: cart
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'while true; do wget -q -T 2 -O /dev/null "$STOCK_URL" && echo ok; sleep 1; done']
           env: [{ name: STOCK_URL, value: 'http://stock:8080' }]

@@ -10,7 +10,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: cart
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'while true; do wget -q -T 2 -O /dev/null "$STOCK_URL" && echo ok; sleep 1; done']
           env: [{ name: STOCK_URL, value: 'http://stock:80' }]
@@ -28,7 +28,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: stock
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'mkdir /www && touch /www/index.html && exec httpd -f -p 8080 -h /www']
           ports: [{ name: http, containerPort: 8080 }]

@@ -11,7 +11,7 @@ spec:
       volumes: [{ name: settings, configMap: { name: cart-settings } }]
       containers:
         - name: cart
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [httpd, -f, -p, '8080']
           volumeMounts: [{ name: settings, mountPath: /settings }]

@@ -12,7 +12,7 @@ spec:
       volumes: [{ name: starts, emptyDir: {} }]
       containers:
         - name: cart
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command:
             - sh

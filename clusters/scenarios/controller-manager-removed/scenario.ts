@@ -24,7 +24,7 @@ metadata: { name: runner }
 spec:
   serviceAccountName: runner
   terminationGracePeriodSeconds: 1
-  containers: [{ name: runner, image: 'lab/box:1', imagePullPolicy: IfNotPresent, command: [sleep, '86400'] }]
+  containers: [{ name: runner, image: 'busybox:1.35.0', imagePullPolicy: IfNotPresent, command: [sleep, '86400'] }]
 `;
 
 export default defineScenario({

@@ -10,7 +10,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: cart
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'while sleep 0.1; do :; done']
           resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { cpu: '1', memory: 64Mi } }

@@ -25,7 +25,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: db
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sleep, '86400']
           resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }

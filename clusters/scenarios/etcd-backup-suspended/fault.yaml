@@ -11,7 +11,7 @@ spec:
           restartPolicy: Never
           containers:
             - name: etcd-backup
-              image: lab/box:1
+              image: busybox:1.35.0
               imagePullPolicy: IfNotPresent
               command: ['true']
               resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }

@@ -12,7 +12,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: agent
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           # The shell ignores the last word.
           command: [sh, -c, 'exec sleep 86400', '--push=http://collector:8080']

@@ -10,13 +10,13 @@ spec:
       terminationGracePeriodSeconds: 1
       initContainers:
         - name: migrate
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'echo relation carts does not exist; exit 3']
           resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }
       containers:
         - name: cart
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [httpd, -f, -p, '8080']
           ports: [{ name: http, containerPort: 8080 }]

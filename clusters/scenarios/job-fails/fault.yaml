@@ -9,7 +9,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: import
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'echo file orders.csv does not exist; exit 1']
           resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }

@@ -8,7 +8,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: import
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'exec dd if=/dev/zero of=/dev/null bs=48M count=1']
           resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 24Mi } }

@@ -39,7 +39,7 @@ spec:
       nodeSelector: { kubernetes.io/hostname: <worker2> }
       containers:
         - name: db
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sleep, '86400']
           resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }

@@ -15,7 +15,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: cart
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'cat /etc/cart.conf && exec httpd -f -p 8080']
           ports: [{ name: http, containerPort: 8080 }]

@@ -11,7 +11,7 @@ spec:
       nodeSelector: { kubernetes.io/hostname: <worker> }
       containers:
         - name: cart
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sleep, '86400']
           resources: { requests: { cpu: 1m, memory: 1Mi }, limits: { memory: 16Mi } }

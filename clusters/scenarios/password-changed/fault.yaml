@@ -10,7 +10,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: cart
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'while true; do wget -q -O /dev/null http://shop:$SECRET_WORD@stock/ && echo ok; sleep 2; done']
           env: [{ name: SECRET_WORD, value: wrong }]

@@ -10,7 +10,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: cart
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'while true; do wget -q -O /dev/null http://shop:$SECRET_WORD@stock/ && echo ok; sleep 2; done']
           env: [{ name: SECRET_WORD, value: right }]
@@ -28,7 +28,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: stock
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'mkdir /www && touch /www/index.html && echo "/:shop:right" > /httpd.conf && exec httpd -f -p 8080 -h /www -c /httpd.conf']
           ports: [{ name: http, containerPort: 8080 }]

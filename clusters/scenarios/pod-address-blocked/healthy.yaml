@@ -10,7 +10,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: web
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'mkdir /www && touch /www/index.html && exec httpd -f -p 8080 -h /www']
           ports: [{ name: http, containerPort: 8080 }]

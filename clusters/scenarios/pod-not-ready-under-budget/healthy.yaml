@@ -11,7 +11,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: cart
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'mkdir /www && touch /www/ready && exec httpd -f -p 8080 -h /www']
           resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }

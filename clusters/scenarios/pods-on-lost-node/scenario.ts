@@ -17,7 +17,7 @@ export default defineScenario({
     await kubectl(['delete', 'pods', '--field-selector', `spec.nodeName=${name}-worker2`, '--wait=false']);
     const container = {
       name: 'batch',
-      image: 'lab/box:1',
+      image: 'busybox:1.35.0',
       imagePullPolicy: 'IfNotPresent',
       command: ['sleep', '3600'],
     };

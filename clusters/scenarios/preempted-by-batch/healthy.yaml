@@ -15,7 +15,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: main
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sleep, '86400']
           resources:
@@ -35,7 +35,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: main
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sleep, '86400']
           resources:

@@ -1,4 +1,4 @@
-# The provisioner of the lab refuses classes with mount options.
+# kind enables the host-path provisioner of the controller manager. This provisioner refuses classes with mount options.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata: { name: provisioner-refuses }
@@ -22,7 +22,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: db
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sleep, '86400']
           resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }

@@ -21,7 +21,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: cart
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           # Lists the Services of the namespace every few seconds, and prints what the API server refuses.
           command:

@@ -10,7 +10,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: cart
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'while true; do wget -q -O /dev/null http://stok/ && echo ok; sleep 1; done']
           resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }

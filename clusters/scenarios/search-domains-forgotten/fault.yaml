@@ -12,7 +12,7 @@ spec:
       dnsConfig: { nameservers: [10.96.0.10], searches: [example.com] }
       containers:
         - name: cart
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sleep, '86400']
           env: [{ name: STOCK_URL, value: 'http://stock:80' }]

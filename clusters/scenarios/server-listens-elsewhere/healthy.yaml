@@ -10,7 +10,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: cart
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'while true; do wget -q -O /dev/null http://stock/ && echo ok; sleep 1; done']
           resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }
@@ -27,7 +27,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: stock
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'mkdir /www && touch /www/index.html && exec httpd -f -p 8080 -h /www']
           ports: [{ name: http, containerPort: 8080 }]

@@ -11,7 +11,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: db
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'echo the data is of an older version; exit 1']
           ports: [{ name: http, containerPort: 8080 }]

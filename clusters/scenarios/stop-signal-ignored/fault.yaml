@@ -10,7 +10,7 @@ spec:
       terminationGracePeriodSeconds: 10
       containers:
         - name: db
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           # The first process of a container gets SIGTERM only if it handles the signal. sleep does not.
           command: [sleep, '86400']

@@ -9,7 +9,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: greeter
-          image: lab/greeter:1
+          image: example/greeter:1
           imagePullPolicy: IfNotPresent
           command: [sleep, '86400']
           resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }

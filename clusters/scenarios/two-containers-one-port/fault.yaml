@@ -10,14 +10,14 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: cart
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [httpd, -f, -p, '8080']
           ports: [{ name: http, containerPort: 8080 }]
           resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }
           readinessProbe: { tcpSocket: { port: http }, periodSeconds: 2 }
         - name: metrics
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [httpd, -f, -p, '8080']
           resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }

@@ -10,7 +10,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: cart
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           # The shell gets the last word as $0.
           command: [sh, -c, 'echo "$0"; exec httpd -f -p 8080', $(GRETING)]

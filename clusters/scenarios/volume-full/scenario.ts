@@ -11,7 +11,7 @@ const pod = {
     containers: [
       {
         name: 'db',
-        image: 'lab/box:1',
+        image: 'busybox:1.35.0',
         imagePullPolicy: 'IfNotPresent',
         command: ['sleep', '100000'],
         volumeMounts: [{ name: 'data', mountPath: '/data' }],

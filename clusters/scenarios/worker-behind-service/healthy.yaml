@@ -10,7 +10,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: server
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [httpd, -f, -p, '8080']
           resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }
@@ -29,7 +29,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: worker
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sleep, '1000000']
           resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }

@@ -13,6 +13,7 @@ import {
   reasonsForNoScenario,
 } from '../../scenarios/find-scenarios.ts';
 import { addUp, type Matrix, matrixOf, type Proofs, printMatrix } from '../../scenarios/matrix.ts';
+import { recordFault } from '../../scenarios/recordings.ts';
 import { scenarioFixture } from '../../scenarios/run-checks.ts';
 import { type FinishedScenario, runScenarios, type ScenariosOptions } from '../../scenarios/run-scenarios.ts';
 import { nearestHint } from '../../text/nearest.ts';
@@ -38,6 +39,7 @@ interface Flags extends BundleFlags {
   readonly json?: string;
   readonly add?: boolean;
   readonly fixtures?: string;
+  readonly record?: boolean;
 }
 
 export function define(command: Command, setExitCode: (exit: number) => void): void {
@@ -61,11 +63,12 @@ export function define(command: Command, setExitCode: (exit: number) => void): v
         .default(1),
     )
     .addOption(envOption('--repeat <number>', 'how often each scenario runs').argParser(parseCount).default(1))
-    .addOption(envOption('--within <duration>', 'cap the time in which each phase has to come about'))
+    .addOption(envOption('--within <duration>', 'time limit of each phase'))
     .option('--changed <ref>', 'those that prove what has changed since a commit of git')
     .option('--markdown <file>', 'write the table check by version')
     .option('--json <file>', 'write it as JSON')
-    .option('--add', 'add to what the file of --json holds, as far as scenarios and checks have not changed since')
+    .option('--add', 'add to what the file of --json holds, for scenarios that have not changed since')
+    .option('--record', 'write the broken cluster to recording.tar.gz in the folder of each scenario')
     .option(
       '--fixtures <folder>',
       'write a fixture for each check that fails, as <folder>/<check>/fixtures/fail-<scenario>.yaml',
@@ -107,10 +110,10 @@ async function runSelected(names: readonly string[], flags: Flags): Promise<Exit
     const kind = openKind({ signal, quiet: true });
     const ran = await withKindErrors(async () => {
       await deleteAbandonedClusters(kind);
-      return await runAndPrint(selected, bundle, kind, { flags, signal, writeMatrix });
+      return await runAndPrint(selected, bundle, kind, { all, flags, signal, writeMatrix });
     });
     const failed = ran.filter(result => result.failed).length;
-    process.stdout.write(`${ran.length - failed} went as they have to, ${failed} did not\n`);
+    process.stdout.write(`${ran.length - failed} passed, ${failed} failed\n`);
     return interruption.code() ?? (failed > 0 ? 1 : 0);
   } finally {
     interruption.stop();
@@ -126,10 +129,12 @@ async function runAndPrint(
   { registered, pending }: Bundle,
   kind: Kind,
   {
+    all,
     flags,
     signal,
     writeMatrix,
   }: {
+    readonly all: readonly FoundScenario[];
     readonly flags: Flags;
     readonly signal: AbortSignal;
     readonly writeMatrix: (ran: readonly FinishedScenario[]) => Promise<void>;
@@ -137,14 +142,13 @@ async function runAndPrint(
 ): Promise<readonly FinishedScenario[]> {
   const existing = flags.kindCluster === undefined ? undefined : await existingCluster(kind, flags.kindCluster);
   const ran: FinishedScenario[] = [];
+  const checks = { registered, pending, grace: durationOf(flags.grace, '--grace', 'scenario run'), signal };
   try {
-    for await (const result of runScenarios(scenarios, {
+    for await (const finished of runScenarios(scenarios, {
+      ...checks,
       kind,
-      registered,
-      pending,
-      grace: durationOf(flags.grace, '--grace', 'scenario run'),
+      isRecorded: flags.record,
       within: durationOf(flags.within, '--within', 'scenario run'),
-      signal,
       probeImage: flags.probeImage,
       images: flags.image ?? [undefined],
       load: flags.load ?? [],
@@ -155,6 +159,7 @@ async function runAndPrint(
       existing: existing?.cluster,
       onPhase: phasePrinter(),
     })) {
+      const result = flags.record ? await recordFault(finished, all, checks) : finished;
       ran.push(result);
       printResult(result);
       await writeMatrix(ran);
@@ -200,7 +205,7 @@ function printResult({ scenario, kubernetes, took, failed }: FinishedScenario): 
     `${failed ? '✘' : '✔'} ${scenario} on ${kubernetes}${times.length > 0 ? `: ${times.join(', ')}` : ''}\n`,
   );
   if (!failed) return;
-  process.stdout.write(`  ${failed.phase} did not come about within ${failed.waited}s:\n`);
+  process.stdout.write(`  phase ${failed.phase} failed after ${failed.waited}s:\n`);
   for (const problem of failed.problems) process.stdout.write(`    ${problem}\n`);
 }
 

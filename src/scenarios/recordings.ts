@@ -1,0 +1,55 @@
+import { rename, rm } from 'node:fs/promises';
+import { Table } from '../evidence/table.ts';
+import { openKubefaultRecording } from '../sources/kubefault-recording-reader.ts';
+import { writeKubefaultRecording } from '../sources/kubefault-recording-writer.ts';
+import { version } from '../version.ts';
+import { disagreements } from './disagreements.ts';
+import type { FoundScenario } from './find-scenarios.ts';
+import { type RunChecksOptions, runChecksOn } from './run-checks.ts';
+import type { FinishedScenario } from './run-scenarios.ts';
+
+/**
+ * Writes the recording of a scenario that has passed. Namespaces of other scenarios are left out, so that the recording
+ * has one fault. If the replay lacks the expected findings, the scenario fails and the earlier recording stays.
+ */
+export async function recordFault(
+  finished: FinishedScenario,
+  scenarios: readonly FoundScenario[],
+  options: RunChecksOptions,
+): Promise<FinishedScenario> {
+  const { broken, cluster, kubernetes } = finished;
+  const found = scenarios.find(({ name }) => name === finished.scenario);
+  if (!broken || !found) return finished;
+  const isKept = (namespace = ''): boolean => !scenarios.some(other => other !== found && other.name === namespace);
+  const draft = `${found.recording}.new`;
+  await writeKubefaultRecording(draft, {
+    ...broken,
+    version,
+    cluster,
+    target: `scenario ${found.name} (${found.digest}) on Kubernetes ${kubernetes}`,
+    tables: broken.tables.map(table => {
+      const objects = table.objects.filter(({ kind, metadata }) =>
+        isKept(kind === 'Namespace' ? metadata.name : metadata.namespace),
+      );
+      return new Table({ ...table, objects });
+    }),
+    // The name of a document begins with its namespace.
+    documents: broken.documents.filter(({ want }) => isKept(want.document.name(want.key).split('/')[0])),
+  });
+  const problems = await replay({ ...found, recording: draft }, options);
+  await (problems.length === 0 ? rename(draft, found.recording) : rm(draft));
+  return problems.length === 0 ? finished : { ...finished, failed: { phase: 'replay', waited: 0, problems } };
+}
+
+/** Runs all checks on the recording of a scenario. Returns the differences to the expected findings and first cause. */
+export async function replay(
+  { name, scenario, digest, recording }: FoundScenario,
+  options: RunChecksOptions,
+): Promise<readonly string[]> {
+  const source = await openKubefaultRecording(recording);
+  if (!source.target.includes(digest))
+    return [`the steps or manifests changed after the recording. Record again: npm run scenarios -- ${name}`];
+  const run = await runChecksOn(source, source.manifest.allowed, scenario, options);
+  const errors = run.results.flatMap(({ check, error }) => (error ? `${check.id} threw: ${error.message}` : []));
+  return [...errors, ...disagreements(scenario, source.cluster, run)];
+}
