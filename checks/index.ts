@@ -9,7 +9,6 @@ import accessConversionWebhookUnavailable from './access/conversion-webhook-unav
 import accessCsrPending from './access/csr-pending/check.ts';
 import accessKubeletClientCertExpiring from './access/kubelet-client-cert-expiring/check.ts';
 import accessKubeletClientCertUntrusted from './access/kubelet-client-cert-untrusted/check.ts';
-import pendingAccess from './access/pending.json' with { type: 'json' };
 import accessPodSecurityDenied from './access/pod-security-denied/check.ts';
 import accessRoleBindingDangling from './access/role-binding-dangling/check.ts';
 import accessRootCaConfigmapMissing from './access/root-ca-configmap-missing/check.ts';
@@ -25,7 +24,6 @@ import capacityNodeCpuSaturated from './capacity/node-cpu-saturated/check.ts';
 import capacityNodeLossHeadroom from './capacity/node-loss-headroom/check.ts';
 import capacityNodeMemoryLow from './capacity/node-memory-low/check.ts';
 import capacityNodePodSlotsExhausted from './capacity/node-pod-slots-exhausted/check.ts';
-import pendingCapacity from './capacity/pending.json' with { type: 'json' };
 import capacityQuotaExceeded from './capacity/quota-exceeded/check.ts';
 import configConfigmapReferenceBroken from './config/configmap-reference-broken/check.ts';
 import configCredentialsRejected from './config/credentials-rejected/check.ts';
@@ -33,7 +31,6 @@ import configDependencyNameUnresolvable from './config/dependency-name-unresolva
 import configDependencyPortMismatch from './config/dependency-port-mismatch/check.ts';
 import configEnvfromInvalidKeysSkipped from './config/envfrom-invalid-keys-skipped/check.ts';
 import configMountedFileMissing from './config/mounted-file-missing/check.ts';
-import pendingConfig from './config/pending.json' with { type: 'json' };
 import configResourceFieldRefUnknownContainer from './config/resource-field-ref-unknown-container/check.ts';
 import configSecretReferenceBroken from './config/secret-reference-broken/check.ts';
 import configSecretValueMangled from './config/secret-value-mangled/check.ts';
@@ -53,7 +50,6 @@ import controlPlaneKubernetesServiceEndpointsStale from './control-plane/kuberne
 import controlPlaneLeaderFlapping from './control-plane/leader-flapping/check.ts';
 import controlPlaneNamespaceStuckTerminating from './control-plane/namespace-stuck-terminating/check.ts';
 import controlPlanePeerFlagsDiffer from './control-plane/peer-flags-differ/check.ts';
-import pendingControlPlane from './control-plane/pending.json' with { type: 'json' };
 import controlPlaneRemovedFlagInManifest from './control-plane/removed-flag-in-manifest/check.ts';
 import controlPlaneSchedulerInactive from './control-plane/scheduler-inactive/check.ts';
 import controlPlaneStaticPodSourceBroken from './control-plane/static-pod-source-broken/check.ts';
@@ -84,7 +80,6 @@ import etcdLeaderChangesFrequent from './etcd/leader-changes-frequent/check.ts';
 import etcdMemberCountUnsafe from './etcd/member-count-unsafe/check.ts';
 import etcdMemberUnhealthy from './etcd/member-unhealthy/check.ts';
 import etcdNospaceAlarm from './etcd/nospace-alarm/check.ts';
-import pendingEtcd from './etcd/pending.json' with { type: 'json' };
 import etcdSlowDisk from './etcd/slow-disk/check.ts';
 import etcdStaleMember from './etcd/stale-member/check.ts';
 import etcdTlsMisconfigured from './etcd/tls-misconfigured/check.ts';
@@ -150,7 +145,6 @@ import nodeKubeletUnhealthy from './node/kubelet-unhealthy/check.ts';
 import nodeLeaseStale from './node/lease-stale/check.ts';
 import nodeMemoryPressure from './node/memory-pressure/check.ts';
 import nodeNotReady from './node/not-ready/check.ts';
-import pendingNode from './node/pending.json' with { type: 'json' };
 import nodePidPressure from './node/pid-pressure/check.ts';
 import nodePodsStrandedOnLostNode from './node/pods-stranded-on-lost-node/check.ts';
 import nodeProblemCondition from './node/problem-condition/check.ts';
@@ -158,6 +152,7 @@ import nodeSwapEnabled from './node/swap-enabled/check.ts';
 import nodeSystemOom from './node/system-oom/check.ts';
 import nodeUnexpectedReboot from './node/unexpected-reboot/check.ts';
 import nodeZoneOutage from './node/zone-outage/check.ts';
+import pending from './pending.json' with { type: 'json' };
 import rolloutDriftFromApplied from './rollout/drift-from-applied/check.ts';
 import rolloutGenerationNotObserved from './rollout/generation-not-observed/check.ts';
 import rolloutHelmReleaseStuck from './rollout/helm-release-stuck/check.ts';
@@ -165,7 +160,6 @@ import rolloutHpaInactive from './rollout/hpa-inactive/check.ts';
 import rolloutImageTagSkew from './rollout/image-tag-skew/check.ts';
 import rolloutNoRollbackHistory from './rollout/no-rollback-history/check.ts';
 import rolloutPaused from './rollout/paused/check.ts';
-import pendingRollout from './rollout/pending.json' with { type: 'json' };
 import rolloutProgressDeadlineExceeded from './rollout/progress-deadline-exceeded/check.ts';
 import rolloutRecreateDowntime from './rollout/recreate-downtime/check.ts';
 import rolloutStatefulsetStuck from './rollout/statefulset-stuck/check.ts';
@@ -176,7 +170,6 @@ import schedulingInsufficientResources from './scheduling/insufficient-resources
 import schedulingLegacyControlPlaneLabel from './scheduling/legacy-control-plane-label/check.ts';
 import schedulingNoSchedulableNodes from './scheduling/no-schedulable-nodes/check.ts';
 import schedulingNodeSelectorMismatch from './scheduling/node-selector-mismatch/check.ts';
-import pendingScheduling from './scheduling/pending.json' with { type: 'json' };
 import schedulingPodAffinityUnsatisfiable from './scheduling/pod-affinity-unsatisfiable/check.ts';
 import schedulingPodPreempted from './scheduling/pod-preempted/check.ts';
 import schedulingPodUnschedulable from './scheduling/pod-unschedulable/check.ts';
@@ -201,7 +194,6 @@ import storageDefaultStorageClassAmbiguous from './storage/default-storage-class
 import storageMountFailed from './storage/mount-failed/check.ts';
 import storageMultiAttach from './storage/multi-attach/check.ts';
 import storageNoMatchingPv from './storage/no-matching-pv/check.ts';
-import pendingStorage from './storage/pending.json' with { type: 'json' };
 import storageProvisioningFailed from './storage/provisioning-failed/check.ts';
 import storagePvNotReclaimed from './storage/pv-not-reclaimed/check.ts';
 import storagePvcLost from './storage/pvc-lost/check.ts';
@@ -227,7 +219,6 @@ import workloadJobFailed from './workload/job-failed/check.ts';
 import workloadLifecycleHookFailed from './workload/lifecycle-hook-failed/check.ts';
 import workloadLivenessRestarts from './workload/liveness-restarts/check.ts';
 import workloadOomKilled from './workload/oom-killed/check.ts';
-import pendingWorkload from './workload/pending.json' with { type: 'json' };
 import workloadPodEvicted from './workload/pod-evicted/check.ts';
 import workloadPodFailed from './workload/pod-failed/check.ts';
 import workloadProbeRestartsContainer from './workload/probe-restarts-container/check.ts';
@@ -470,16 +461,5 @@ export default definePlugin({
     'workload/sidecar-blocks-job-completion': workloadSidecarBlocksJobCompletion,
     'workload/stuck-terminating': workloadStuckTerminating,
   },
-  pending: {
-    ...pendingAccess,
-    ...pendingCapacity,
-    ...pendingConfig,
-    ...pendingControlPlane,
-    ...pendingEtcd,
-    ...pendingNode,
-    ...pendingRollout,
-    ...pendingScheduling,
-    ...pendingStorage,
-    ...pendingWorkload,
-  } as Readonly<Record<string, Pending>>,
+  pending: pending as Readonly<Record<string, Pending>>,
 });

@@ -1,9 +1,3 @@
-/**
- * Writes what follows from the tree of checks: the index, the pages' headers, the tables in docs, the schemas of
- * configuration and waivers, the rights that the manifests under pipelines grant, and the locks of all verdicts. Also
- * writes the list of helpers. With --check, the script writes nothing and fails if a file is stale.
- */
-import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { stringify } from 'yaml';
@@ -65,9 +59,6 @@ for (const { id } of folders)
   checks[id] = (await loadModule(join(compiledChecks, id, 'check.js')))['default'] as AnyCheck;
 
 const variable = (id: string): string => id.replace(/[/-]+(.)/g, (_, letter: string) => letter.toUpperCase());
-const layers = [...new Set(folders.map(({ id }) => id.split('/')[0] ?? ''))];
-/** Layers with failure modes that no check decides. */
-const pending = layers.filter(layer => existsSync(join(builtinChecks, layer, 'pending.json')));
 await put(
   join(builtinChecks, 'index.ts'),
   [
@@ -76,9 +67,7 @@ await put(
     "import { version } from '../src/version.ts';",
     ...[
       ...folders.map(({ id }) => `import ${variable(id)} from './${id}/check.ts';`),
-      ...pending.map(
-        layer => `import ${variable(`pending/${layer}`)} from './${layer}/pending.json' with { type: 'json' };`,
-      ),
+      "import pending from './pending.json' with { type: 'json' };",
     ].toSorted((a, b) => (pathIn(a) < pathIn(b) ? -1 : 1)),
     '',
     'export default definePlugin({',
@@ -88,9 +77,7 @@ await put(
     '  checks: {',
     ...folders.map(({ id }) => `    '${id}': ${variable(id)},`),
     '  },',
-    '  pending: {',
-    ...pending.map(layer => `    ...${variable(`pending/${layer}`)},`),
-    '  } as Readonly<Record<string, Pending>>,',
+    '  pending: pending as Readonly<Record<string, Pending>>,',
     '});',
     '',
   ].join('\n'),

@@ -7,6 +7,7 @@ import { formatRef } from '../resources/to-ref.ts';
 import type { Where } from '../resources/where.ts';
 import type { ObjectFinding } from '../runner/examination.ts';
 import type { Terms } from '../runner/examiner.ts';
+import { configuredGrace } from '../runner/parse-options.ts';
 import type { Registered } from '../runner/registry.ts';
 import { nameInRepair, repairedObject } from '../runner/repair.ts';
 import type { Traced } from '../runner/trace.ts';
@@ -21,7 +22,7 @@ export function explanationText(
   { options, grace }: Pick<Terms, 'options' | 'grace'>,
   { subject, steps, examination }: Traced,
 ): string {
-  const graceOfCheck = parseDuration(check.grace ?? '0s') ?? 0;
+  const graceOfCheck = configuredGrace(check, options) ?? parseDuration(check.grace ?? '0s') ?? 0;
   const appliedGrace = grace === undefined ? graceOfCheck : Math.min(graceOfCheck, grace);
   const applied = [
     `grace ${formatDuration(appliedGrace)}`,

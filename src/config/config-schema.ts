@@ -120,13 +120,29 @@ export const configSchema = (checks: Readonly<Record<string, AnyCheck>>): JsonSc
       type: 'object',
       description: 'Options of single checks, by id',
       additionalProperties: false,
-      properties: Object.fromEntries(Object.entries(checks).map(([id, check]) => [id, checkSchema(check)])),
+      properties: Object.fromEntries(Object.entries(checks).map(([id, check]) => [id, checkSchema(id, check)])),
     },
   },
 });
 
+/** These checks also accept `grace` by its released name `patience`. */
+const checksWithPatience = [
+  'access/api-server-to-kubelet-denied',
+  'capacity/node-cpu-saturated',
+  'capacity/node-memory-low',
+  'control-plane/api-server-not-ready',
+  'control-plane/component-missing',
+  'control-plane/kubernetes-service-endpoints-stale',
+  'etcd/api-server-cannot-reach-etcd',
+  'etcd/etcd-servers-mismatch',
+  'etcd/member-count-unsafe',
+  'kube-proxy/healthz-failing',
+  'kube-proxy/rules-missing',
+  'node/kubelet-unhealthy',
+];
+
 /** The schema for the configuration of one check. The options of a check are declared as JSON Schema already. */
-const checkSchema = (check: AnyCheck): JsonSchema => ({
+const checkSchema = (id: string, check: AnyCheck): JsonSchema => ({
   type: 'object',
   description: check.title,
   additionalProperties: false,
@@ -134,7 +150,11 @@ const checkSchema = (check: AnyCheck): JsonSchema => ({
     options: {
       type: 'object',
       additionalProperties: false,
-      properties: (check.options ?? {}) as Record<string, Option>,
+      properties: {
+        grace: duration('How long a problem may last before it counts'),
+        ...(checksWithPatience.includes(id) && { patience: duration('Another name for grace') }),
+        ...(check.options as Record<string, Option> | undefined),
+      },
     },
   },
 });

@@ -15,6 +15,7 @@ import type { Settings } from '../sdk/settings.ts';
 import { lastWritten } from '../sdk/time.ts';
 import { parseDuration } from '../text/duration.ts';
 import type { Examination, ObjectFinding } from './examination.ts';
+import { configuredGrace } from './parse-options.ts';
 import { documentsOf, enrichesOf, readsOf, subjectsOf } from './plan.ts';
 import { inShell } from './repair.ts';
 import { Interrupted, runInSandbox } from './sandbox.ts';
@@ -485,7 +486,7 @@ export class Examiner implements Examination {
       key: at.key,
       since: Object.hasOwn(at, 'since') ? at.since : this.#sinceOfSubject(),
       recurs: at.recurs === true,
-      grace: this.#graceOf(at.grace),
+      grace: this.#graceOf(configuredGrace(this.#check, this.#terms.options) ?? at.grace),
       state: 'unsettled',
       settles: undefined,
       related: typeof at.related === 'function' ? [] : (at.related ?? []),

@@ -5,7 +5,7 @@ import { Namespace } from '../resources/namespace.ts';
 import { Node } from '../resources/node.ts';
 import { layerOf } from '../results/layer.ts';
 import type { CheckResult } from '../results/result.ts';
-import { condition } from '../sdk/pods.ts';
+import { isReady } from '../sdk/pods.ts';
 import { nearestHint } from '../text/nearest.ts';
 import { type Plan, subjectsOf } from './plan.ts';
 
@@ -65,7 +65,7 @@ const mayHaveObjects = (table: Table, namespace: string): boolean =>
 
 /** A sentence if no Ready Node was seen. Empty if there is a Ready Node. */
 function missingReadyNode(nodes: Table | undefined): readonly string[] {
-  if ((nodes?.objects as readonly Node[] | undefined)?.some(isReady)) return [];
+  if ((nodes?.objects as readonly Node[] | undefined)?.some(isSeenReady)) return [];
   return [nodes?.gap ? `no Ready Node was seen: ${nodes.gap.detail}` : 'no Node is Ready'];
 }
 
@@ -86,10 +86,9 @@ function missingNamespace(name: string, tables: readonly Table[]): readonly stri
   return [`nothing shows that namespace ${name} exists: ${allNamespaces?.gap?.detail ?? 'Namespaces were not read'}`];
 }
 
-/** Does the Node have the condition `Ready`? */
-function isReady(node: Node): boolean {
+function isSeenReady(node: Node): boolean {
   try {
-    return condition(node, 'Ready')?.status === 'True';
+    return isReady(node);
   } catch (error) {
     // If the recording hides the condition, the Node does not count as Ready.
     if (error instanceof GapError) return false;

@@ -28,7 +28,7 @@ const sign = /:\/\/|\.svc|:\d{2,5}$/i;
  * The addresses that a container is told to reach by its command, its arguments and its variables: `db:5432`, or `db`
  * without a port. Names with variables do not count.
  */
-export function addressesTold(container: Container): readonly string[] {
+export function configuredAddresses(container: Container): readonly string[] {
   const { command = [], args = [] } = container;
   const inVariables = addressesInEnvironment(container);
   const inArguments = addressesIn(args.length === 0 ? command : command.length === 0 ? args : [...command, ...args]);
@@ -42,3 +42,6 @@ const addressesIn = perPart((words: readonly string[]): readonly string[] => {
   const flags = joined.flatMap(word => flag.exec(word)?.[1] ?? []);
   return [...new Set([...found, ...flags])];
 });
+
+/** @deprecated Use `configuredAddresses`. */
+export const addressesTold = configuredAddresses;

@@ -39,23 +39,35 @@ export function staticComponents({ list }: Pick<Reader<typeof Pod>, 'list'>): Re
   );
 }
 
-/**
- * The value of a long flag in the command and args of a container: `--config=FILE` or `--config FILE`. Flags within a
- * shell script count too. If a flag is repeated, the last value counts. Undefined: the flag is missing or has no value.
- */
-export function flagValue({ command = [], args = [] }: Container, name: string): string | undefined {
-  const words = [...command, ...args].flatMap(text => text.split(/\s+/)).filter(Boolean);
-  const position = words.findLastIndex(word => word === `--${name}` || word.startsWith(`--${name}=`));
-  if (position < 0) return undefined;
-  const flag = words[position] ?? '';
-  const value = flag.includes('=') ? flag.slice(`--${name}=`.length) : words[position + 1];
-  const withoutQuotes = value?.replace(/^(["'])(.*)\1$/, '$2');
-  return withoutQuotes || undefined;
+/** A flag of a command line. `value` is undefined if the flag has none. */
+export interface Flag {
+  readonly name: string;
+  readonly value: string | undefined;
 }
 
 /**
- * All flags of the component that a static Pod runs, by name. A flag without a value is `true`. Flags within a shell
- * script count too. If a flag is repeated, the last value counts. Undefined: the command line is unknown.
+ * Parses the flags in the parts of a command line: `--config=FILE`, `--config FILE` or `-config FILE`. Flags within a
+ * shell script count too. Quotes are removed. As in Kubernetes, `_` in a name means `-`.
+ */
+export function parseFlags(parts: readonly string[]): readonly Flag[] {
+  const words = parts.flatMap(part => part.replaceAll(/["']/g, '').split(/\s+/)).filter(Boolean);
+  return words.flatMap((word, i) => {
+    const [, name, inline] = /^--?([a-z][\w.-]*)(?:=(.*))?$/i.exec(word) ?? [];
+    const next = words[i + 1]?.startsWith('-') ? undefined : words[i + 1];
+    return name === undefined ? [] : { name: name.replaceAll('_', '-'), value: inline ?? next };
+  });
+}
+
+/**
+ * The value of a flag in the command and args of a container. If a flag is repeated, the last value counts. Undefined:
+ * the flag is missing or has no value.
+ */
+export const flagValue = ({ command = [], args = [] }: Container, name: string): string | undefined =>
+  parseFlags([...command, ...args]).findLast(flag => flag.name === name.replaceAll('_', '-'))?.value || undefined;
+
+/**
+ * All flags of the component that a static Pod runs, by name. A flag without a value is `true`. If a flag is repeated,
+ * the last value counts. Undefined: the command line is unknown.
  *
  * etcd also reads variables such as `ETCD_NAME`. The result has the names of these flags, with the value `''`.
  * https://etcd.io/docs/v3.6/op-guide/configuration/
@@ -63,18 +75,11 @@ export function flagValue({ command = [], args = [] }: Container, name: string):
 export function flagsOf(pod: Pod): ReadonlyMap<string, string> | undefined {
   const containers = pod.spec?.containers ?? [];
   const container = containers.find(({ name }) => name === componentOf(pod)) ?? containers[0];
-  const words = [...(container?.command ?? []), ...(container?.args ?? [])]
-    .flatMap(text => text.split(/\s+/))
-    .map(word => word.replaceAll(/["']/g, ''))
-    .filter(Boolean);
-  if (words.length === 0) return undefined;
+  const parts = [...(container?.command ?? []), ...(container?.args ?? [])];
+  if (parts.join('').trim() === '') return undefined;
   const variables = (container?.env ?? []).flatMap(({ name = '' }) => /^ETCD_([A-Z_]+)$/.exec(name)?.[1] ?? []);
   const flags = new Map(variables.map(name => [name.toLowerCase().replaceAll('_', '-'), '']));
-  for (const [i, word] of words.entries()) {
-    const [, name, inline] = /^--?([a-z][\w-]*)(?:=(.*))?$/.exec(word) ?? [];
-    const next = words[i + 1] ?? '-';
-    if (name !== undefined) flags.set(name.replaceAll('_', '-'), inline ?? (next.startsWith('-') ? 'true' : next));
-  }
+  for (const { name, value = 'true' } of parseFlags(parts)) flags.set(name, value);
   return flags;
 }
 
@@ -130,7 +135,7 @@ const leaderNamespaces = ['kube-system', 'openshift-kube-scheduler', 'openshift-
  * On OpenShift, the Lease of the machine that installed the cluster remains. If another namespace has a newer Lease,
  * the newer Lease counts instead.
  */
-export function judgeLeader(
+export function examineLeader(
   lease: Lease | undefined,
   component: string,
   { list }: Pick<Reader<typeof Lease>, 'list'>,
@@ -148,5 +153,8 @@ export function judgeLeader(
     .filter(other => other !== namespace)
     .flatMap(other => list(Lease, { namespace: other }))
     .some(({ metadata, spec }) => metadata.name === component && Date.parse(spec?.renewTime ?? '') > renewed);
-  return hasNewerLease ? { skip: 'is not in use: a newer Lease tells who leads' } : problem;
+  return hasNewerLease ? { skip: 'is not in use: a newer Lease names the leader' } : problem;
 }
+
+/** @deprecated Use `examineLeader`. */
+export const judgeLeader = examineLeader;

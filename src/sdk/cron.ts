@@ -1,42 +1,57 @@
+import { Cron } from 'croner';
 import { parseDuration } from '../text/duration.ts';
 
-const minute = 60_000;
-const hour = 60 * minute;
-const day = 24 * hour;
+const day = 86_400_000;
 
-const longestPauseOfMacro: Readonly<Record<string, number>> = {
-  '@hourly': hour,
-  '@daily': day,
-  '@midnight': day,
-  '@weekly': 7 * day,
-  '@monthly': 31 * day,
+const macros: Readonly<Record<string, string>> = {
+  '@hourly': '0 * * * *',
+  '@daily': '0 0 * * *',
+  '@midnight': '0 0 * * *',
+  '@weekly': '0 0 * * 0',
+  '@monthly': '0 0 1 * *',
+  '@yearly': '0 0 1 1 *',
+  '@annually': '0 0 1 1 *',
 };
 
 /**
- * The longest time between two starts of a cron schedule, in milliseconds. The result can be too long, and never too
- * short: `0 8,20 * * *` gives a day. A start that falls into a change of the clock is not considered.
- *
- * Undefined: the schedule is too rare or too unusual, such as a schedule that names months.
+ * The longest time between two starts of a cron schedule, in milliseconds. Daylight saving time is ignored. Undefined:
+ * the schedule is invalid, or never starts.
  * https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#schedule-syntax
  */
 export function longestPause(schedule = ''): number | undefined {
-  const fields = schedule.trim().split(/\s+/);
-  const [first = '', second] = fields;
-  if (first === '@every') return second === undefined ? undefined : parseDuration(second);
-  if (first.startsWith('@')) return longestPauseOfMacro[first];
+  const text = schedule.trim().replace(/^(CRON_)?TZ=\S+\s+/, '');
+  if (text.startsWith('@every ')) return parseDuration(text.slice('@every '.length).trim());
+  // In Kubernetes, `?` and a step of 1 mean the same as an asterisk.
+  const fields = (macros[text] ?? text).split(/\s+/).map(field => field.replace('?', '*').replace(/^\*\/1$/, '*'));
   if (fields.length !== 5) return undefined;
-  const [minutes, hours, dates, months, weekdays] = fields.map(stepOf);
-  if (months !== 1) return undefined;
-  if (dates !== 1 && weekdays !== 1) return undefined;
-  // The 31st is missing in every second month.
-  if (dates !== 1) return 62 * day;
-  if (weekdays !== 1) return 7 * day;
-  if (hours !== 1) return hours === undefined ? day : hours * hour;
-  return minutes === undefined ? hour : minutes * minute;
+  const times = startsOf(`${fields.slice(0, 2).join(' ')} * * *`, day);
+  // Five years have two leap days.
+  const days = startsOf(`0 0 ${fields.slice(2).join(' ')}`, 5 * 365 * day);
+  if (!times || !days) return undefined;
+  return Math.max(times.longestPause, days.longestPause - times.span);
 }
 
-/** The step of a field: 1 for an asterisk, and 5 for an asterisk with `/5`. Undefined: the field names values. */
-function stepOf(field: string): number | undefined {
-  const found = /^[*?](?:\/([1-9]\d*))?$/.exec(field);
-  return found ? Number(found[1] ?? 1) : undefined;
+/** `span` is the time from the first start to the last start. */
+type Starts = { readonly span: number; readonly longestPause: number } | undefined;
+
+/** Many CronJobs have the same days or the same times of the day. */
+const startsByPattern = new Map<string, Starts>();
+
+/** Sums up the starts of a pattern within some milliseconds. Undefined: the pattern is invalid, or never starts. */
+function startsOf(pattern: string, within: number): Starts {
+  const key = `${pattern} ${within}`;
+  if (startsByPattern.has(key)) return startsByPattern.get(key);
+  const starts: number[] = [];
+  const from = Date.UTC(2024, 0, 1);
+  try {
+    const cron = new Cron(pattern, { utcOffset: 0, sloppyRanges: true });
+    for (let next = cron.nextRun(new Date(from - 1000)); next && +next < from + within; next = cron.nextRun(next))
+      starts.push(+next);
+  } catch {
+    return undefined;
+  }
+  const pauses = starts.map((start, i) => start - (starts[i - 1] ?? start));
+  const span = pauses.reduce((sum, pause) => sum + pause, 0);
+  startsByPattern.set(key, starts.length > 0 ? { span, longestPause: Math.max(...pauses) } : undefined);
+  return startsByPattern.get(key);
 }

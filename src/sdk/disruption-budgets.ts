@@ -136,10 +136,10 @@ function numberOfPods(value: number | string, total: number): number | undefined
   return percent === undefined ? undefined : Math.ceil((Number(percent) * total) / 100);
 }
 
-/** A line of evidence: `its status: 2 of 3 expected Pods healthy, 2 have to be; 0 evictions allowed`. */
+/** A line of evidence: `status: 2 of 3 expected Pods healthy, 2 desired; 0 evictions allowed`. */
 export function formatBudget({ status }: PodDisruptionBudget): string {
-  if (!status) return 'it has no status';
+  if (!status) return 'no status';
   const { expectedPods = 0, currentHealthy = 0, desiredHealthy = 0, disruptionsAllowed = 0 } = status;
   const healthy = `${currentHealthy} of ${plural(expectedPods, 'expected Pod')} healthy`;
-  return `its status: ${healthy}, ${desiredHealthy} have to be; ${plural(disruptionsAllowed, 'eviction')} allowed`;
+  return `status: ${healthy}, ${desiredHealthy} desired; ${plural(disruptionsAllowed, 'eviction')} allowed`;
 }

@@ -1,7 +1,7 @@
 import { matches } from '../resources/matches.ts';
 import { Pod } from '../resources/pod.ts';
 import { Service } from '../resources/service.ts';
-import { condition, isLive } from './pods.ts';
+import { isLive, isReady } from './pods.ts';
 import type { Reader } from './reader.ts';
 import { defaultSettings, type Settings } from './settings.ts';
 
@@ -24,7 +24,7 @@ export function clusterDns({ dns }: Settings, { list }: Pick<Reader<typeof Pod>,
   return {
     includes: ({ metadata }) => metadata.namespace === dns.namespace && matches(labels, metadata.labels),
     live,
-    ready: () => live().filter(pod => condition(pod, 'Ready')?.status === 'True'),
+    ready: () => live().filter(isReady),
   };
 }
 

@@ -3,7 +3,7 @@ import { ConfigMap } from '../resources/config-map.ts';
 import { Pod } from '../resources/pod.ts';
 import { componentOf, flagsOf } from './control-plane.ts';
 import { isIpAddress, member, parseYaml } from './parsing.ts';
-import { condition, isLive } from './pods.ts';
+import { isLive, isReady } from './pods.ts';
 import type { Reader } from './reader.ts';
 
 /**
@@ -13,7 +13,7 @@ import type { Reader } from './reader.ts';
 export function etcdKey({ list }: Pick<Reader<typeof Pod>, 'list'>): EtcdKey | 'unknown' | undefined {
   const members = list(Pod, { namespace: 'kube-system' }).filter(pod => isLive(pod) && componentOf(pod) === 'etcd');
   for (const pod of members) {
-    if (condition(pod, 'Ready')?.status !== 'True') continue;
+    if (!isReady(pod)) continue;
     const flags = flagsOf(pod);
     const [endpoint] = flags?.get('listen-client-urls')?.split(',') ?? [];
     const [ca, certificate, key] = ['trusted-ca-file', 'cert-file', 'key-file'].map(name => flags?.get(name));

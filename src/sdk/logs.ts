@@ -3,7 +3,7 @@ import { ownerOf } from '../resources/owner-of.ts';
 import { Pod } from '../resources/pod.ts';
 import { formatRef, toRef } from '../resources/to-ref.ts';
 import { prefetch } from './define-check.ts';
-import { type ContainerStatus, condition, containerStatuses, isLive } from './pods.ts';
+import { type ContainerStatus, containerStatuses, isLive, isReady } from './pods.ts';
 import type { Reader } from './reader.ts';
 
 /**
@@ -89,7 +89,7 @@ export const podsToSample = ({ list }: Pick<Reader<typeof Pod>, 'list'>): { read
     const chosen = new Map<string, string>();
     for (const pod of list(Pod, { namespace })) {
       const owner = ownerOf(pod);
-      if (!isLive(pod) || condition(pod, 'Ready')?.status !== 'True' || owner?.kind === 'Node') continue;
+      if (!isLive(pod) || !isReady(pod) || owner?.kind === 'Node') continue;
       const workload = formatRef(owner ?? toRef(pod));
       if (!chosen.has(workload)) chosen.set(workload, pod.metadata.name);
     }

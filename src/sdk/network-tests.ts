@@ -11,7 +11,7 @@ import type { Reader } from './reader.ts';
 import { readyEndpoints, selectedPods, servesPort, slicesOf } from './services.ts';
 
 /** The reason of a check that needs further Pods, if the run tests the network with its own Pod only. */
-export const needsFurtherPods = 'needs further Pods, which --probe-image starts';
+export const needsFurtherPods = 'needs probe Pods, which --probe-image starts';
 
 interface NodeContext extends Pick<Reader<never, typeof ProbePlaces>, 'read'> {
   readonly cannotTell: (reason: string) => void;
@@ -63,7 +63,7 @@ export function testablePorts(service: Service, { derive, list, skip }: ServiceC
     return [];
   };
   const { metadata } = service;
-  if (metadata.namespace === 'default' && metadata.name === 'kubernetes') return none('leads to the API server');
+  if (metadata.namespace === 'default' && metadata.name === 'kubernetes') return none('targets the API server');
   if (type === 'ExternalName') return none('is an ExternalName');
   const slices = slicesOf(service, { list }).filter(({ addressType }) => addressType === family);
   const testable = ports
@@ -82,7 +82,7 @@ export function testablePorts(service: Service, { derive, list, skip }: ServiceC
   const isLimited = selectedPods(service, { list }).some(pod =>
     policies.some(policy => isUnderPolicy(pod, policy) && allowRules(policy, 'Ingress')),
   );
-  if (isLimited) return none('has a NetworkPolicy, which may not admit a test');
+  if (isLimited) return none('has a NetworkPolicy, which may block the test');
   if (!derive(sampledServices).has(service)) return none(`is not in the sample of ${most.services} Services`);
   return testable.slice(0, most.ports);
 }

@@ -11,7 +11,7 @@ export function machineOf({ metadata, spec, status }: Node): NodeMachineKey | un
 }
 
 /** The reason of a check if only a privileged Pod could read the machine of a Node. */
-export const needsPrivilegedPods = 'has a machine that only --allow privileged-pods can read';
+export const needsPrivilegedPods = 'can only be read with --allow privileged-pods';
 
 /** The most Nodes whose machines are read. */
 const mostNodes = 100;
@@ -34,7 +34,7 @@ export function settingsOfMachine(
   { cannotTell, derive, read, skip }: MachineContext,
 ): NodeSettings | undefined {
   if (isVirtualNode(node)) {
-    skip('is no machine');
+    skip('is a virtual Node');
     return undefined;
   }
   if (!derive(inspectedNodes).has(node.metadata.name)) {
@@ -43,7 +43,7 @@ export function settingsOfMachine(
   }
   const key = machineOf(node);
   const settings = key && read(NodeSettings, key);
-  if (!key) cannotTell('it does not say which machine it is');
+  if (!key) cannotTell('does not report its machineID or bootID');
   else if (!settings) skip(needsPrivilegedPods);
   return settings;
 }

@@ -4,7 +4,8 @@ import { Node } from '../resources/node.ts';
 import { Pod } from '../resources/pod.ts';
 import { toRef } from '../resources/to-ref.ts';
 import { plural } from '../text/plural.ts';
-import { condition, isBeingDeleted, isLive } from './pods.ts';
+import { distributionOf } from './distributions.ts';
+import { condition, isBeingDeleted, isLive, isReady } from './pods.ts';
 import type { Reader } from './reader.ts';
 import { isToleratedByDefault, repellingTaints } from './scheduling.ts';
 import { excerpt, joinSome } from './text.ts';
@@ -20,18 +21,8 @@ const controlPlaneLabels = ['node-role.kubernetes.io/control-plane', 'node-role.
 export const isControlPlaneNode = ({ metadata: { labels = {} } }: Node): boolean =>
   controlPlaneLabels.some(label => Object.hasOwn(labels, label));
 
-/**
- * Does the Node represent a service instead of a machine? Such a Node is created and deleted with its Pods, and runs no
- * agents.
- * https://virtual-kubelet.io/docs/architecture/
- * https://docs.aws.amazon.com/eks/latest/userguide/fargate.html
- * https://www.vcluster.com/docs/vcluster/configure/vcluster-yaml/sync/from-host/nodes
- */
-export const isVirtualNode = ({ metadata: { labels = {} }, spec }: Node): boolean =>
-  labels['type'] === 'virtual-kubelet' ||
-  labels['eks.amazonaws.com/compute-type'] === 'fargate' ||
-  labels['vcluster.loft.sh/fake-node'] === 'true' ||
-  (spec?.taints ?? []).some(({ key }) => key?.startsWith('virtual-kubelet.io/'));
+// `kubefault/sdk/nodes` is a released path of this function.
+export { isVirtualNode } from './distributions.ts';
 
 /** Does the Node say that it is not Ready, or has its kubelet stopped to report? A Node without the condition counts as Ready. */
 export const isUnready = (node: Node): boolean => ['False', 'Unknown'].includes(condition(node, 'Ready')?.status ?? '');
@@ -68,7 +59,7 @@ export function workerNodes(reader: Reader<typeof Node>): {
   const names = new Set(workers.map(({ metadata }) => metadata.name));
   return {
     includes: node => names.has(node.metadata.name),
-    ready: workers.filter(node => condition(node, 'Ready')?.status === 'True').length,
+    ready: workers.filter(isReady).length,
   };
 }
 
@@ -142,8 +133,7 @@ export function nodePressure(
   const isPressed = (node: Node): boolean => condition(node, type)?.status === 'True';
   /** Would the Node take new Pods if it had no pressure? */
   const canTakePods = (node: Node): boolean =>
-    condition(node, 'Ready')?.status === 'True' &&
-    repellingTaints(node).every(found => found.key === taint || isToleratedByDefault(found));
+    isReady(node) && repellingTaints(node).every(found => found.key === taint || isToleratedByDefault(found));
   /** A fact for `derive`: do all Nodes that could take new Pods have this pressure? */
   const isEverywhere = ({ list }: Reader<typeof Node>): boolean => list(Node).filter(canTakePods).every(isPressed);
 
@@ -159,10 +149,10 @@ export function nodePressure(
         const instead = () =>
           canTakePods(node) && derive(isEverywhere) ? (['everywhere', { message }] as const) : undefined;
         report('pressed', { message }, { instead });
-      } else if (found?.status === 'Unknown') skip('has stopped reporting');
-      else if (!found && !condition(node, 'Ready')) skip('has never reported');
+      } else if (found?.status === 'Unknown') skip('has stopped posting its status');
+      else if (!found && !condition(node, 'Ready')) skip('has never posted its status');
       // A virtual kubelet reports only some of the conditions of a real kubelet.
-      else if (!found && node.metadata.labels?.['type'] === 'virtual-kubelet') skip('is a virtual Node without it');
+      else if (!found && distributionOf(node).lacksKubelet) skip('is a virtual Node without this condition');
       else if (found?.status !== 'False') cannotTell(`does not report its condition ${type}`);
     },
 
@@ -170,7 +160,7 @@ export function nodePressure(
       const evicted = list(Pod, { node: node.metadata.name }).filter(({ status }) => status?.reason === 'Evicted');
       const example = evicted.at(-1)?.metadata;
       if (example)
-        yield `${plural(evicted.length, 'Pod')} evicted from it, such as ${example.namespace}/${example.name}`;
+        yield `${plural(evicted.length, 'Pod')} evicted from this Node, such as ${example.namespace}/${example.name}`;
       const sorted = oldestFirst(read(EventsOf, toRef(node)).filter(({ reason = '' }) => events.includes(reason)));
       // Later events replace earlier events with the same reason.
       const latestByReason = new Map(sorted.map(event => [event.reason, event]));
@@ -201,6 +191,4 @@ const autoscalers = /^(aws-|clusterapi-)?cluster-autoscaler$|^karpenter$/;
  * https://kubernetes.io/docs/concepts/cluster-administration/node-autoscaling/
  */
 export const isAutoscaler = (pod: Pod): boolean =>
-  nameLabels.some(key => autoscalers.test(pod.metadata.labels?.[key] ?? '')) &&
-  isLive(pod) &&
-  condition(pod, 'Ready')?.status === 'True';
+  nameLabels.some(key => autoscalers.test(pod.metadata.labels?.[key] ?? '')) && isLive(pod) && isReady(pod);

@@ -179,8 +179,8 @@ export function problemOfCaBundle(
   isPast: (time: string) => boolean,
 ): { readonly problem: string; readonly since: string | undefined } | undefined {
   const certificates = certificatesIn(caBundle);
-  if (certificates.length === 0) return { problem: 'its caBundle holds no certificate', since: undefined };
+  if (certificates.length === 0) return { problem: 'its caBundle contains no certificate', since: undefined };
   if (!certificates.every(({ notAfter }) => isPast(notAfter))) return undefined;
   const since = latest(certificates.map(({ notAfter }) => notAfter)) ?? '';
-  return { problem: `the certificates of its caBundle are expired since ${since}`, since };
+  return { problem: `the certificates in its caBundle expired at ${since}`, since };
 }

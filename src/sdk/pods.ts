@@ -12,7 +12,7 @@ import { plural } from '../text/plural.ts';
 import type { Reader } from './reader.ts';
 import { joinSome } from './text.ts';
 import { eventTimes, latest } from './time.ts';
-import type { PodMaker } from './workloads.ts';
+import type { PodController } from './workloads.ts';
 
 interface Condition {
   readonly type?: string | undefined;
@@ -27,6 +27,11 @@ export function condition<C extends Condition>(
   for (const candidate of object.status?.conditions ?? []) if (candidate.type === type) return candidate;
   return undefined;
 }
+
+/** Is the condition Ready of a Pod, a Node or another object True? */
+export const isReady = (
+  object: Parameters<typeof condition<Condition & { readonly status?: string | undefined }>>[0],
+): boolean => condition(object, 'Ready')?.status === 'True';
 
 export type Container = Wire<V1Container>;
 export type ContainerStatus = Wire<V1ContainerStatus>;
@@ -52,12 +57,12 @@ export const containerStatuses = ({ status }: Pod): readonly ContainerStatus[] =
  * selector. Other Pods can have the same labels and come from another template.
  */
 export function livePodsOf(
-  workload: PodMaker,
+  workload: PodController,
   { list }: Pick<Reader<typeof Pod | typeof ReplicaSet | typeof Job>, 'list'>,
 ): readonly Pod[] {
   const { namespace = '' } = workload.metadata;
   const owned = { namespace, owner: toRef(workload) };
-  let makers: readonly PodMaker[] = [workload];
+  let makers: readonly PodController[] = [workload];
   if (workload.kind === 'Deployment') makers = list(ReplicaSet, owned);
   if (workload.kind === 'CronJob') makers = list(Job, owned);
   return makers.flatMap(maker => list(Pod, { namespace, owner: toRef(maker) }).filter(isLive));
@@ -197,7 +202,7 @@ export function unreadiness(pod: Pod): Unreadiness | undefined {
   if (ready?.status === 'True' && !isStuck) return undefined;
   const problems = statuses.flatMap(status => problemOfContainer(status) ?? []);
   const withoutProblem =
-    statuses.length > 0 ? 'no container says why' : `it is ${pod.status?.phase ?? 'of unknown phase'}`;
+    statuses.length > 0 ? 'no container status gives a reason' : `it is ${pod.status?.phase ?? 'of unknown phase'}`;
   const notReadySince = ready ? ready.lastTransitionTime : pod.metadata.creationTimestamp;
   return {
     problem: problems.join(', ') || withoutProblem,
@@ -210,11 +215,11 @@ export function unreadiness(pod: Pod): Unreadiness | undefined {
  */
 function problemOfContainer({ name, ready, restartCount = 0, state }: ContainerStatus): string | undefined {
   const after = restartCount > 0 ? ` after ${plural(restartCount, 'restart')}` : '';
-  if (state?.waiting) return `container ${name} is in ${state.waiting.reason ?? 'an unknown wait'}${after}`;
+  if (state?.waiting) return `container ${name} is in ${state.waiting.reason ?? 'state Waiting'}${after}`;
   if (ready) return undefined;
   if (state?.terminated)
-    return `container ${name} ended with exit code ${state.terminated.exitCode ?? 'unknown'}${after}`;
-  return state?.running && `container ${name} runs and is not ready${after}`;
+    return `container ${name} terminated with exit code ${state.terminated.exitCode ?? 'unknown'}${after}`;
+  return state?.running && `container ${name} is running but not ready${after}`;
 }
 
 /** Names at most `most` Pods, and counts the others: `shop/web-1, shop/web-2, 3 more`. */

@@ -82,7 +82,7 @@ function referencesOfVariables(
   const found: KeyedReference[] = [];
   for (const { name, valueFrom } of env ? variablesWithSource(env) : []) {
     const source = valueFrom?.[ofKey];
-    const place = `variable ${name} of container ${container}`;
+    const place = `environment variable ${name} of container ${container}`;
     if (source) found.push(referenceTo(source, source.key ?? '', { users, volume: undefined, place }));
   }
   for (const from of envFrom) {

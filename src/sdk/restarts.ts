@@ -98,7 +98,7 @@ export function describeEnd({ name, state, lastState }: ContainerStatus): readon
   const { exitCode, reason, message, finishedAt } = state?.terminated ?? lastState?.terminated ?? {};
   if (exitCode === undefined) return [];
   const parts = [
-    `container ${name} ended at ${finishedAt ?? 'an unknown time'} with exit code ${exitCode}`,
+    `container ${name} terminated at ${finishedAt ?? 'an unknown time'} with exit code ${exitCode}`,
     reason,
     exitCodeMeaning(exitCode),
     message && excerpt(message),
@@ -108,15 +108,15 @@ export function describeEnd({ name, state, lastState }: ContainerStatus): readon
 
 const meaningsOfExitCodes: Readonly<Record<number, string>> = {
   0: 'success',
-  1: 'an error of the application',
-  2: 'an error of the application, or misuse of a shell command',
+  1: 'an application error',
+  2: 'an application error, or misuse of a shell command',
   126: 'the command is not executable',
-  127: 'the command is not found',
+  127: 'command not found',
   128: 'the runtime could not start the container',
   134: 'SIGABRT',
-  137: 'SIGKILL: out of memory, a failed liveness probe, or killed by hand',
+  137: 'SIGKILL: an OOM kill, a failed liveness probe, or killed by hand',
   139: 'SIGSEGV: a segmentation fault',
-  143: 'SIGTERM: it was asked to end',
+  143: 'SIGTERM: the container was asked to terminate',
   255: 'out of range, or the Node was restarted',
 };
 
@@ -138,7 +138,7 @@ const mostLines = 3;
  * Lines of evidence from the log of the first container that is not ready or has restarted. Errors near the end of the
  * log are preferred to other lines. If the container runs again after a restart, the log of the previous run is read.
  */
-export function* lastWords(pod: Pod, { read }: Pick<Reader<never, typeof PodLog>, 'read'>): Generator<string> {
+export function* lastLogLines(pod: Pod, { read }: Pick<Reader<never, typeof PodLog>, 'read'>): Generator<string> {
   const { namespace = '', name } = pod.metadata;
   // A container that waits for its first start has no log.
   const troubled = containerStatuses(pod).find(
@@ -154,3 +154,6 @@ export function* lastWords(pod: Pod, { read }: Pick<Reader<never, typeof PodLog>
   for (const { at, text } of usefulLines.slice(-mostLines))
     yield `log of ${container}: ${at ? `${at.replace(/\.\d+/, '')} ` : ''}${excerpt(text)}`;
 }
+
+/** @deprecated Use `lastLogLines`. */
+export const lastWords = lastLogLines;

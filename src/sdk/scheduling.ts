@@ -12,7 +12,7 @@ import { lastWritten, later } from './time.ts';
 export function notWaiting(pod: Pod): string | undefined {
   if (!isLive(pod)) return 'is finished or being deleted';
   if (pod.spec?.nodeName) return 'is scheduled';
-  return (pod.spec?.schedulingGates ?? []).length > 0 ? 'is held back by a scheduling gate' : undefined;
+  return (pod.spec?.schedulingGates ?? []).length > 0 ? 'is SchedulingGated' : undefined;
 }
 
 /**

@@ -9,7 +9,7 @@ import type { Wire } from '../resources/wire.ts';
 import { type Container, condition, isLive } from './pods.ts';
 import type { Reader } from './reader.ts';
 import { addressesInEnvironment } from './references.ts';
-import { type PodTemplate, type podMakers, podTemplates } from './workloads.ts';
+import { type PodTemplate, type podControllers, podTemplates } from './workloads.ts';
 
 /**
  * The ports that the containers and sidecars of a Pod declare. A sidecar is an init container that keeps running. Other
@@ -96,7 +96,7 @@ const components = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-p
 /** Matches the role of a leader. A group of Pods always needs a leader, but can lack any other role. */
 const roleOfLeader = /^(leader|master|primary)$/i;
 
-type Readable = typeof Pod | (typeof podMakers)[number];
+type Readable = typeof Pod | (typeof podControllers)[number];
 
 /**
  * Explains why no live Pod matches the selector of a Service. Undefined: nothing explains this, so the selector may be
@@ -113,7 +113,8 @@ export function vacancyOf(
   { derive, list }: Pick<Reader<Readable>, 'derive' | 'list'>,
 ): Vacancy | undefined {
   const { annotations = {}, namespace = '', ownerReferences = [] } = metadata;
-  if (Object.hasOwn(annotations, movedByRollout)) return { reason: 'is moved by a Rollout', missing: undefined };
+  if (Object.hasOwn(annotations, movedByRollout))
+    return { reason: 'is managed by an Argo Rollout', missing: undefined };
   const selector = Object.entries(spec?.selector ?? {});
   const pods = list(Pod, { namespace }).filter(isLive);
   const component = selector.map(([, value]) => value).find(value => components.includes(value));

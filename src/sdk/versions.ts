@@ -14,15 +14,22 @@ export interface Version {
  * text.
  */
 export function parseVersion(text: string | undefined): Version | undefined {
-  const [, minor, patch] = /^v?1\.(\d+)\.(\d+)(?:[-+_].*)?$/.exec(text ?? '') ?? [];
-  return minor === undefined ? undefined : { minor: Number(minor), patch: Number(patch) };
+  const { minor, patch } = numbersOf(text);
+  return minor === undefined || patch === undefined ? undefined : { minor, patch };
 }
+
+function numbersOf(version = ''): { readonly [Part in keyof Version]: number | undefined } {
+  const [, minor, patch] = /^v?1\.(\d+)(?:\.(\d+)(?:[-+_].*)?|[^/]*)$/.exec(version) ?? [];
+  return { minor: minor ? Number(minor) : undefined, patch: patch ? Number(patch) : undefined };
+}
+
+const tagOf = (image: string): string | undefined => /:([^:/@]+)(?:@.*)?$/.exec(image)?.[1];
 
 /**
  * The version in the tag of an image: `registry.k8s.io/kube-proxy:v1.34.3@sha256:...`. Undefined: the tag is missing or
  * is not a version.
  */
-export const versionOfImage = (image = ''): Version | undefined => parseVersion(/:([^:/@]+)(?:@.*)?$/.exec(image)?.[1]);
+export const versionOfImage = (image = ''): Version | undefined => parseVersion(tagOf(image));
 
 /** How many minor versions `a` is ahead of `b`: 2 for v1.34 and v1.32. Negative if `a` is behind. */
 export const minorSkew = (a: Version, b: Version): number => a.minor - b.minor;
@@ -78,10 +85,7 @@ export function apiServers(
  * `registry.k8s.io/kube-proxy:v1.34.3@sha256:...`. Undefined: the text has no such version, but another tag or only a
  * digest.
  */
-export function minorVersion(text = ''): number | undefined {
-  const found = /(?:^|:)v?1\.(\d+)[^/]*$/.exec(text)?.[1];
-  return found === undefined ? undefined : Number(found);
-}
+export const minorVersion = (text = ''): number | undefined => numbersOf(tagOf(text) ?? text).minor;
 
 /**
  * Removed feature gates, by a minor version that no longer has them.

@@ -3,7 +3,7 @@ import type { Pod } from '../resources/pod.ts';
 import type { Ref } from '../resources/resource.ts';
 import { Service } from '../resources/service.ts';
 import type { Wire } from '../resources/wire.ts';
-import { flagValue, staticComponents } from './control-plane.ts';
+import { flagsOf, staticComponents } from './control-plane.ts';
 import { condition, withNodes } from './pods.ts';
 import type { Reader } from './reader.ts';
 import { readyEndpoints, selectedPods, servesPort, slicesOf } from './services.ts';
@@ -37,7 +37,7 @@ export function webhookBackend(
   const port = found.spec?.ports?.find(port => port.port === number);
   if (!port) return backend(`Service ${namespace}/${name} has no port ${number}`);
   if (found.spec?.clusterIP === 'None' && callsClusterAddresses({ derive }))
-    return backend(`Service ${namespace}/${name} is headless, and the API server calls the cluster address`);
+    return backend(`Service ${namespace}/${name} is headless, and the API server calls the ClusterIP`);
   const slices = slicesOf(found, { list }).filter(slice => servesPort(slice, port));
   if (slices.some(slice => readyEndpoints(slice).length > 0)) return backend();
   const pods = selectedPods(found, { list });
@@ -53,9 +53,7 @@ export function webhookBackend(
  */
 function callsClusterAddresses({ derive }: Pick<Reader<typeof Pod>, 'derive'>): boolean {
   const servers = derive(staticComponents).get('kube-apiserver') ?? [];
-  const containers = servers.flatMap(({ spec }) => spec?.containers ?? []);
   return (
-    containers.length > 0 &&
-    containers.every(container => (flagValue(container, 'enable-aggregator-routing') ?? 'false') === 'false')
+    servers.length > 0 && servers.every(pod => (flagsOf(pod)?.get('enable-aggregator-routing') ?? 'false') === 'false')
   );
 }

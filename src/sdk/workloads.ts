@@ -17,10 +17,10 @@ import type { Reader } from './reader.ts';
 export type PodSpec = Wire<V1PodSpec>;
 
 /** Every workload that creates Pods from a template, directly or through another workload. */
-export type PodMaker = Deployment | StatefulSet | DaemonSet | ReplicaSet | ReplicationController | Job | CronJob;
+export type PodController = Deployment | StatefulSet | DaemonSet | ReplicaSet | ReplicationController | Job | CronJob;
 
 /** The spec of a Pod, or of the Pods that a workload creates. Undefined: the object is malformed. */
-export function podSpecOf(object: Pod | PodMaker): PodSpec | undefined {
+export function podSpecOf(object: Pod | PodController): PodSpec | undefined {
   if (object.kind === 'Pod') return object.spec;
   if (object.kind === 'CronJob') return object.spec?.jobTemplate?.spec?.template?.spec;
   return object.spec?.template?.spec;
@@ -39,18 +39,18 @@ export interface PodTemplate {
 export const workloads = [Deployment, StatefulSet, DaemonSet, ReplicaSet] as const;
 
 /** The resources that `podTemplates` reads. A check that derives `podTemplates` lists these resources under `reads`. */
-export const podMakers = [...workloads, Job] as const;
+export const podControllers = [...workloads, Job] as const;
 
 /** A fact for `derive`: the current Pod templates of a namespace. Templates of earlier revisions are left out. */
 export const podTemplates = (
-  reader: Reader<(typeof podMakers)[number]>,
+  reader: Reader<(typeof podControllers)[number]>,
 ): { readonly in: (namespace: string) => readonly PodTemplate[] } => {
   const byNamespace = new Map<string, readonly PodTemplate[]>();
   return {
     in: namespace => {
       const known = byNamespace.get(namespace);
       if (known) return known;
-      const templates = podMakers.flatMap(resource =>
+      const templates = podControllers.flatMap(resource =>
         withoutOldReplicaSets(reader.list(resource, { namespace })).map(
           (workload): PodTemplate => ({
             of: toRef(workload),
@@ -71,7 +71,7 @@ export const podTemplates = (
  * - Another owner, such as an Argo Rollout, scales an old ReplicaSet to 0. The old ReplicaSet is removed if another
  *   ReplicaSet of this owner has Pods.
  */
-function withoutOldReplicaSets<Workload extends PodMaker>(workloads: readonly Workload[]): readonly Workload[] {
+function withoutOldReplicaSets<Workload extends PodController>(workloads: readonly Workload[]): readonly Workload[] {
   const ownersWithPods = new Set(
     workloads
       .filter(wantsPods)
@@ -110,7 +110,7 @@ function isAddedByController({ kind, name }: Ref, key: string, value: string): b
  * The answer is also no for a DaemonSet that suits no Node. Before the controller has seen a DaemonSet, its status says
  * 0 as well. The answer is then yes.
  */
-export function wantsPods(workload: PodMaker): boolean {
+export function wantsPods(workload: PodController): boolean {
   switch (workload.kind) {
     case 'DaemonSet': {
       const { metadata, status } = workload;
@@ -143,9 +143,9 @@ const makers = [
  * Says why a check of templates leaves out an object whose spec comes from the template of another object: `is made by a
  * ReplicaSet`. Undefined: the spec has to be corrected in the object itself, or in a custom resource.
  */
-export function madeByOther(object: Pod | PodMaker): string | undefined {
+export function madeByOther(object: Pod | PodController): string | undefined {
   const kind = ownerOf(object)?.kind ?? '';
-  return makers.includes(kind) ? `is made by a ${kind}` : undefined;
+  return makers.includes(kind) ? `is owned by a ${kind}` : undefined;
 }
 
 /**
@@ -153,7 +153,7 @@ export function madeByOther(object: Pod | PodMaker): string | undefined {
  * template. While a workload has live Pods, the check examines these Pods.
  */
 export function templateLeftOut(
-  workload: PodMaker,
+  workload: PodController,
   reader: Parameters<typeof livePodsOf>[1],
 ): 'wants no Pods' | 'has Pods, which are examined themselves' | undefined {
   if (!wantsPods(workload)) return 'wants no Pods';
@@ -191,3 +191,8 @@ export function newestReplicaSet(sets: readonly ReplicaSet[]): ReplicaSet | unde
 /** The revision of the Deployment that created the ReplicaSet. NaN: the ReplicaSet has no revision. */
 const revisionOf = ({ metadata }: ReplicaSet): number =>
   Number(metadata.annotations?.['deployment.kubernetes.io/revision']);
+
+/** @deprecated Use `podControllers`. */
+export const podMakers = podControllers;
+/** @deprecated Use `PodController`. */
+export type PodMaker = PodController;

@@ -9,6 +9,8 @@ export interface Expected<Id extends string> {
   readonly on: string;
   readonly message: Id;
   readonly text?: string;
+  /** All lines of evidence below the finding. Undefined: any lines. */
+  readonly evidence?: readonly string[];
 }
 
 /**

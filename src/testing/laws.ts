@@ -155,18 +155,23 @@ function assertResultMatchesContract(tested: TestedCheck, fixture: string, verdi
   ok(result.verdict === verdict, `the verdict is ${result.verdict}: ${explain(result)}`);
   if (verdict !== 'fail') return;
   const expected = (tested.contract.fail as Record<string, readonly Expected<string>[]>)[fixture] ?? [];
-  const found = result.findings.map(({ on, message, text }) => ({ on: formatRef(on), message, text }));
+  const found = result.findings.map(finding => ({ ...finding, on: formatRef(finding.on) }));
   const nameOf = ({ on, message }: Expected<string>): string => `${on} ${message}`;
   assertNone([
     ...minus(expected.map(nameOf), found.map(nameOf)).map(name => `not found: ${name}`),
     ...minus(found.map(nameOf), expected.map(nameOf)).map(name => `found, but not in the contract: ${name}`),
   ]);
-  for (const { on, message, text } of expected)
-    if (text !== undefined)
+  for (const finding of expected)
+    for (const field of ['text', 'evidence'] as const) {
+      const wanted = JSON.stringify(finding[field]);
+      const actual = found
+        .filter(other => nameOf(other) === nameOf(finding))
+        .map(other => JSON.stringify(other[field]));
       ok(
-        found.some(finding => finding.on === on && finding.message === message && finding.text === text),
-        `no finding of ${on} reads "${text}"; found: ${found.map(finding => `"${finding.text}"`).join(', ')}`,
+        !finding[field] || actual.includes(wanted),
+        `no finding of ${finding.on} reads ${wanted}; found: ${actual.join(', ')}`,
       );
+    }
 }
 
 function assertFixtureForEachVerdict({ check, contract, failing }: TestedCheck): void {

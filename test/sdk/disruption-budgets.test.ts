@@ -91,9 +91,9 @@ t.test('what is wanted is what the controllers want, and not what is there', asy
 });
 
 t.test('the status of a budget as a line', async t => {
-  t.equal(formatBudget(budget('web', {})), 'it has no status');
+  t.equal(formatBudget(budget('web', {})), 'no status');
   t.equal(
     formatBudget(budget('web', {}, { expectedPods: 1, desiredHealthy: 1 })),
-    'its status: 0 of 1 expected Pod healthy, 1 have to be; 0 evictions allowed',
+    'status: 0 of 1 expected Pod healthy, 1 desired; 0 evictions allowed',
   );
 });

@@ -1,7 +1,7 @@
 import t from 'tap';
 import type { PodLogKey } from '../../src/documents/pod-log.ts';
 import type { Pod } from '../../src/resources/pod.ts';
-import { lastWords } from '../../src/sdk/restarts.ts';
+import { lastLogLines } from '../../src/sdk/restarts.ts';
 
 type Status = (NonNullable<Pod['status']>['containerStatuses'] & {})[number];
 
@@ -19,7 +19,7 @@ function wordsOf(status: Status | undefined, ...lines: readonly string[]) {
     metadata: { name: 'x', namespace: 'shop' },
     status: { containerStatuses: status ? [{ name: 'a', ...status }] : [] },
   };
-  return { words: [...lastWords(pod, { read: read as never })], keys };
+  return { words: [...lastLogLines(pod, { read: read as never })], keys };
 }
 
 t.test('the log is that of the run that ended', async t => {

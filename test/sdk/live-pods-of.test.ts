@@ -6,7 +6,7 @@ import { Pod } from '../../src/resources/pod.ts';
 import { ReplicaSet } from '../../src/resources/replica-set.ts';
 import { livePodsOf } from '../../src/sdk/pods.ts';
 import type { Reader } from '../../src/sdk/reader.ts';
-import type { PodMaker } from '../../src/sdk/workloads.ts';
+import type { PodController } from '../../src/sdk/workloads.ts';
 import { collectFixture } from '../../src/sources/fixture.ts';
 import type { RawObject } from '../../src/sources/raw-object.ts';
 
@@ -39,7 +39,7 @@ const evidence = new EvidenceReader(
 
 const pods = (kind: string, name: string): readonly string[] =>
   livePodsOf(
-    { kind, metadata: { name, namespace: 'shop' } } as PodMaker,
+    { kind, metadata: { name, namespace: 'shop' } } as PodController,
     evidence.reader as Pick<Reader<typeof Pod | typeof ReplicaSet | typeof Job>, 'list'>,
   ).map(({ metadata }) => metadata.name);
 

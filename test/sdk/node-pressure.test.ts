@@ -29,7 +29,7 @@ t.test('evidence is what was evicted, and the newest event of each reason that s
   t.same(
     [...lines],
     [
-      '1 Pod evicted from it, such as shop/web-1',
+      '1 Pod evicted from this Node, such as shop/web-1',
       '2026-01-01T11:50:00Z EvictionThresholdMet: Attempting to reclaim memory again',
     ],
   );
@@ -42,6 +42,6 @@ t.test('what was seen before a gap stays', async t => {
       throw new Error('not seen');
     },
   } as never);
-  t.equal(lines.next().value, '1 Pod evicted from it, such as shop/web-1');
+  t.equal(lines.next().value, '1 Pod evicted from this Node, such as shop/web-1');
   t.throws(() => lines.next());
 });

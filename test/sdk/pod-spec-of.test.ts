@@ -1,9 +1,9 @@
 import t from 'tap';
 import type { Pod } from '../../src/resources/pod.ts';
-import { type PodMaker, podSpecOf } from '../../src/sdk/workloads.ts';
+import { type PodController, podSpecOf } from '../../src/sdk/workloads.ts';
 
 const spec = { nodeName: 'worker-1' };
-const of = (object: object): unknown => podSpecOf(object as Pod | PodMaker);
+const of = (object: object): unknown => podSpecOf(object as Pod | PodController);
 
 t.test('the Pod spec lies where each kind has it', async t => {
   t.equal(of({ kind: 'Pod', spec }), spec);

@@ -1,5 +1,5 @@
 import t from 'tap';
-import { podMakers, podTemplates } from '../../src/sdk/workloads.ts';
+import { podControllers, podTemplates } from '../../src/sdk/workloads.ts';
 import { collectFixture } from '../../src/sources/fixture.ts';
 
 const workload = (kind: string, name: string, spec: object, namespace = 'shop', owner?: object) => ({
@@ -22,7 +22,7 @@ t.test(
       workload('Deployment', 'elsewhere', {}, 'other'),
     ];
     const asked: string[] = [];
-    const list = (resource: (typeof podMakers)[number], { namespace }: { namespace: string }) => {
+    const list = (resource: (typeof podControllers)[number], { namespace }: { namespace: string }) => {
       asked.push(`${resource.id} ${namespace}`);
       return collectFixture(objects, resource, new Set()).objects.filter(
         ({ metadata }) => metadata.namespace === namespace,
@@ -37,14 +37,14 @@ t.test(
       { of: { kind: 'Job', namespace: 'shop', name: 'report' }, labels: { app: 'report' }, isWanted: false },
     ]);
     templates.in('shop');
-    t.equal(asked.length, podMakers.length, 'a namespace is read once');
+    t.equal(asked.length, podControllers.length, 'a namespace is read once');
   },
 );
 
 t.test('a Rollout keeps its former ReplicaSets, at 0 replicas', async t => {
   const rollout = { apiVersion: 'argoproj.io/v1alpha1', kind: 'Rollout', name: 'web' };
   const named = (sets: readonly ReturnType<typeof workload>[]): readonly string[] => {
-    const list = (resource: (typeof podMakers)[number]) => collectFixture(sets, resource, new Set()).objects;
+    const list = (resource: (typeof podControllers)[number]) => collectFixture(sets, resource, new Set()).objects;
     return podTemplates({ list } as never)
       .in('shop')
       .map(({ of }) => of.name);

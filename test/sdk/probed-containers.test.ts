@@ -58,7 +58,7 @@ t.test('lines of evidence: Node, probes, last ends, and what the probes said', a
       'on Node worker-1',
       'startup probe of container proxy: TCP :1, every 10s, timeout 1s, 3 failures',
       'liveness probe of container cart: a command, every 10s, timeout 1s, 3 failures',
-      'container cart ended at 2026-01-01T11:00:00Z with exit code 143; SIGTERM: it was asked to end',
+      'container cart terminated at 2026-01-01T11:00:00Z with exit code 143; SIGTERM: the container was asked to terminate',
       '2026-01-01T11:59:00Z (1 time) Liveness probe failed: exit 1',
     ],
   );

@@ -25,7 +25,7 @@ t.test('a Ready Pod has no problem', async t => {
 });
 
 for (const [what, subject, problem, since] of [
-  ['runs', pod('False', { name: 'a', ready: false, state: running }), 'container a runs and is not ready', at],
+  ['runs', pod('False', { name: 'a', ready: false, state: running }), 'container a is running but not ready', at],
   [
     'waits',
     pod('Unknown', { name: 'a', restartCount: 1, state: { waiting: { reason: 'ErrImagePull' } } }),
@@ -35,16 +35,16 @@ for (const [what, subject, problem, since] of [
   [
     'ended',
     pod('False', { name: 'a', state: { terminated: { exitCode: 3, finishedAt: at } } }),
-    'container a ended with exit code 3',
+    'container a terminated with exit code 3',
     at,
   ],
   [
     'one of two',
     pod('False', { name: 'a', ready: true, state: running }, { name: 'b', state: running }),
-    'container b runs and is not ready',
+    'container b is running but not ready',
     at,
   ],
-  ['all are fine', pod('False', { name: 'a', ready: true, state: running }), 'no container says why', at],
+  ['all are fine', pod('False', { name: 'a', ready: true, state: running }), 'no container status gives a reason', at],
   ['no condition', pod(undefined), 'it is Pending', '2026-01-01T10:00:00Z'],
   [
     'a contradiction',

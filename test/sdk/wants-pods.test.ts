@@ -1,8 +1,8 @@
 import t from 'tap';
-import { type PodMaker, wantsPods } from '../../src/sdk/workloads.ts';
+import { type PodController, wantsPods } from '../../src/sdk/workloads.ts';
 
 const wants = (kind: string, spec: object, status: object = {}): boolean =>
-  wantsPods({ kind, metadata: { name: 'cart', generation: 2 }, spec, status } as PodMaker);
+  wantsPods({ kind, metadata: { name: 'cart', generation: 2 }, spec, status } as PodController);
 
 t.test('replicas are 1 unless they are said to be 0', async t => {
   for (const kind of ['Deployment', 'StatefulSet', 'ReplicaSet']) {

@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer';
 import t from 'tap';
-import { listZip, readZipEntry } from '../../src/sources/zip.ts';
+import { readZip } from '../../src/sources/zip.ts';
 import { file } from './recording/trees.ts';
 
 /** The output of `zip -y -r d.zip dump`. The folder has a compressed file, a stored file and a link to /etc/passwd. */
@@ -19,15 +19,10 @@ const zip = Buffer.from(
 
 async function read(path: string): Promise<Record<string, string>> {
   const found: Record<string, string> = {};
-  for (const entry of await listZip(path)) {
-    const chunks: Buffer[] = [];
-    await readZipEntry(path, entry, {
-      write: chunk => void chunks.push(chunk),
-      end: () => {
-        found[entry.name] = Buffer.concat(chunks).toString();
-      },
-    });
-  }
+  await readZip(path, name => {
+    found[name] = '';
+    return { write: chunk => (found[name] += chunk.toString()), end: () => {} };
+  });
   return found;
 }
 
@@ -50,4 +45,14 @@ t.test('a .zip that is cut off or changed is refused', async t => {
     ),
   }))
     await t.rejects(read(file(t, 'd.zip', content)), { code: 'ERR_SNAPSHOT', message: /d\.zip: / }, name);
+});
+
+t.test('ZIP64 is read', async t => {
+  // The output of `zip -X -fz z.zip a.txt`.
+  const zip64 = [
+    'UEsDBC0AAAAAABGfmV2+KWtZ//////////8FABQAYS50eHQBABAABQAAAAAAAAAFAAAAAAAAAGxhcmdlUEsBAh4DLQAAAAAAEZ+ZXb4pa1kF',
+    'AAAA/////wUADAAAAAAAAQAAAKSBAAAAAGEudHh0AQAIAAUAAAAAAAAAUEsGBiwAAAAAAAAAHgMtAAAAAAAAAAAAAQAAAAAAAAABAAAAAAAA',
+    'AD8AAAAAAAAAPAAAAAAAAABQSwYHAAAAAHsAAAAAAAAAAQAAAFBLBQYAAAAAAQABAD8AAAD/////AAA=',
+  ];
+  t.same(await read(file(t, 'z.zip', Buffer.from(zip64.join(''), 'base64'))), { 'a.txt': 'large' });
 });

@@ -4,7 +4,7 @@ import { defineCheck } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'An API server that answers shows a certificate that lasts',
+  title: 'No API server certificate expires soon',
   // A more severe message would make a gate wait for this evidence, which older recordings lack.
   severity: 'medium',
   profile: 'platform',
@@ -13,18 +13,18 @@ export default defineCheck({
   documents: [ApiServerCertificate],
   options: {
     minRemaining: {
-      description: 'Time that the certificate must last. A tenth of its whole life is enough',
+      description: 'How long the certificate must remain valid. A tenth of its validity period is enough',
       type: 'string',
       format: 'duration',
       default: '720h',
     },
   },
-  messages: { endsSoon: 'nobody can reach its API server after {ends}, when the certificate of {subject} ends' },
+  messages: { endsSoon: 'the API server certificate for {subject} expires at {ends}' },
   repair: 'kubeadm certs renew apiserver  # on each control plane Node, then restart kube-apiserver there',
 
   examine(_, { older, options, read, report }) {
     const { begins, ends, subject } = read(ApiServerCertificate, {});
-    // Certificates with a short life are renewed by a program, shortly before they end.
+    // Short-lived certificates are rotated automatically, shortly before they expire.
     const remaining = Math.min(options.minRemaining, (Date.parse(ends) - Date.parse(begins)) / 10);
     const since = new Date(Date.parse(ends) - remaining).toISOString();
     if (older(since, 0)) report('endsSoon', { ends, subject }, { since });

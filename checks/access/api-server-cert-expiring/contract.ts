@@ -10,7 +10,8 @@ export default defineContract(check, {
       {
         on,
         message: 'endsSoon',
-        text: 'nobody can reach its API server after 2026-01-10T12:00:00.000Z, when the certificate of kube-apiserver ends',
+        text: 'the API server certificate for kube-apiserver expires at 2026-01-31T11:00:00.000Z',
+        evidence: ['issued by kubernetes for kubernetes, kubernetes.default.svc, 10.96.0.1'],
       },
     ],
     'fail-not-renewed': [{ on, message: 'endsSoon' }],

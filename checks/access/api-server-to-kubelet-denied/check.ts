@@ -13,9 +13,6 @@ export default defineCheck({
   documents: [KubeletHealthz],
   // A kubelet that restarts may not know its CA for a moment.
   grace: '15s',
-  options: {
-    patience: { description: 'For how long this may last', type: 'string', format: 'duration', default: '15s' },
-  },
   messages: {
     refuses: 'has a kubelet that refuses the API server, so logs and exec fail: {text}',
     untrusted: {
@@ -31,10 +28,9 @@ export default defineCheck({
     'access/system-rbac-missing': 'cluster-wide',
   },
 
-  examine(node, { options, read, report, skip }) {
+  examine(node, { read, report, skip }) {
     if (isVirtualNode(node)) return skip('stands for a service, and has no kubelet');
     const { problem, text } = read(KubeletHealthz, { node: node.metadata.name });
-    if (problem === 'refuses' || problem === 'untrusted')
-      report(problem, { text: excerpt(text) }, { grace: options.patience });
+    if (problem === 'refuses' || problem === 'untrusted') report(problem, { text: excerpt(text) });
   },
 });

@@ -38,7 +38,7 @@ export default defineCheck({
   examine(node, { cannotTell, older, options, read, report, skip }) {
     if (!isControlPlaneNode(node)) return skip('is no control plane Node');
     const key = machineOf(node);
-    if (!key) return cannotTell('it does not say which machine it is');
+    if (!key) return cannotTell('does not report its machineID or bootID');
     const certificates = read(NodeCertificates, key);
     if (certificates.length === 0) return cannotTell('its certificates are not where kubeadm lays them down');
     for (const { file, subject, ends, isAuthority } of certificates) {

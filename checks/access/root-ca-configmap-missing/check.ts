@@ -1,5 +1,5 @@
 import { Cluster, ConfigMap, CronJob, Job, Lease, Namespace, Pod } from 'kubefault/resources';
-import { defineCheck, isBeingDeleted, isLive, lastWritten, workloads } from 'kubefault/sdk';
+import { defineCheck, isBeingDeleted, isLive, lastWritten, minorVersion, workloads } from 'kubefault/sdk';
 import { waitingPods } from './facts.ts';
 
 const name = 'kube-root-ca.crt';
@@ -36,9 +36,9 @@ export default defineCheck({
     if (isBeingDeleted(subject) || status?.phase === 'Terminating') return skip('is being deleted');
     const found = get(ConfigMap, { namespace, name });
     if (found?.data && 'ca.crt' in found.data) return;
-    const [, minor] = /^v?1\.(\d+)/.exec(get(Cluster, { name: 'cluster' })?.version ?? '') ?? [];
+    const minor = minorVersion(get(Cluster, { name: 'cluster' })?.version);
     if (minor === undefined) return cannotTell('the version of the API server is not known');
-    if (Number(minor) < 20) return skip('the API server is older than v1.20, and publishes none');
+    if (minor < 20) return skip('the API server is older than v1.20, and publishes none');
     const isUsed = (): boolean =>
       list(Pod, { namespace }).some(isLive) || makers.some(maker => list(maker, { namespace }).length > 0);
     report(

@@ -11,6 +11,7 @@ import {
 import {
   condition,
   defineResource,
+  isReady,
   type KubeObject,
   matches,
   plural,
@@ -60,7 +61,7 @@ export function problemsOfSamples(
   isOld: (time: string) => boolean,
 ): readonly ProblemOfSamples[] {
   const samples = new Map(metrics.map(sample => [sample.metadata.name, sample]));
-  const ready = nodes.filter(node => condition(node, 'Ready')?.status === 'True');
+  const ready = nodes.filter(isReady);
   const missing = ready.filter(({ metadata }) => !samples.has(metadata.name));
   const settled = missing.filter(node => isOld(readySince(node) ?? longAgo));
   const stale = ready.flatMap(node => {

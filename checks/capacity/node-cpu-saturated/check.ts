@@ -14,7 +14,6 @@ export default defineCheck({
   // A short peak harms nobody.
   grace: '40s',
   options: {
-    patience: { description: 'For how long this may last', type: 'string', format: 'duration', default: '40s' },
     maxUsageRatio: {
       description: 'Highest used share of the CPUs',
       type: 'number',
@@ -32,10 +31,6 @@ export default defineCheck({
     const capacity = Number(amountsOf(node.status?.capacity).get('cpu') ?? 0n);
     if (usageNanoCores === undefined || capacity === 0) return cannotTell('its use of CPU is not reported');
     if (usageNanoCores <= capacity * options.maxUsageRatio) return;
-    report(
-      'busy',
-      { percent: Math.round((usageNanoCores / capacity) * 100), cpus: capacity / 1e9 },
-      { grace: options.patience },
-    );
+    report('busy', { percent: Math.round((usageNanoCores / capacity) * 100), cpus: capacity / 1e9 });
   },
 });

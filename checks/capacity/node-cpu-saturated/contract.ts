@@ -2,7 +2,7 @@ import { defineContract } from 'kubefault/testing';
 import check from './check.ts';
 
 /** A fixture shows one moment. So a problem in a fixture fails at once, or never. */
-const atOnce = { patience: '0s' };
+const atOnce = { grace: '0s' };
 const on = 'Node worker-1';
 
 export default defineContract(check, {

@@ -2,10 +2,10 @@ import { Cluster, ConfigMap, Node, PersistentVolume, PersistentVolumeClaim, Pod 
 import {
   allowsNode,
   autoscalerReportedAt,
-  condition,
   defineCheck,
   formatAmounts,
   isAutoscaler,
+  isReady,
   isTaintOfCondition,
   nameSome,
   plural,
@@ -56,7 +56,6 @@ export default defineCheck({
   examine(_, { get, list, older, options, report, skip }) {
     const nodes = list(Node);
     if (nodes.length < 2) return skip('has no more than one Node');
-    const isReady = (node: Node) => condition(node, 'Ready')?.status === 'True';
     if (!nodes.some(isReady)) return skip('has no Ready Node');
     const idle = nodes.filter(node => node.spec?.unschedulable || !isReady(node));
     if (options.assumeAutoscaler) {

@@ -2,12 +2,12 @@ import { Node, type PersistentVolume, type PersistentVolumeClaim, Pod } from 'ku
 import {
   type Amounts,
   allowsNode,
-  condition,
   fits,
   groupBy,
   isBeingDeleted,
   isFinished,
   isLive,
+  isReady,
   isVirtualNode,
   listedAmounts,
   matchesNodeSelector,
@@ -50,7 +50,7 @@ function shapesOf(
   reader: Pick<Reader<typeof PersistentVolumeClaim | typeof PersistentVolume>, 'get'>,
 ): (pod: Pod) => Shape {
   const all = sum([...room.values()].map(({ allocatable }) => allocatable));
-  const takers = nodes.filter(node => condition(node, 'Ready')?.status === 'True' && !isBeingDeleted(node));
+  const takers = nodes.filter(node => isReady(node) && !isBeingDeleted(node));
   const known = new Map<string, Shape>();
 
   return pod => {

@@ -14,7 +14,6 @@ export default defineCheck({
   // A short peak harms nobody.
   grace: '30s',
   options: {
-    patience: { description: 'For how long this may last', type: 'string', format: 'duration', default: '30s' },
     maxUsageRatio: {
       description: 'Highest used share of the memory',
       type: 'number',
@@ -34,10 +33,6 @@ export default defineCheck({
       return cannotTell('its kubelet reports no use of memory');
     const capacity = availableBytes + workingSetBytes;
     if (workingSetBytes <= capacity * options.maxUsageRatio) return;
-    report(
-      'low',
-      { available: formatBytes(availableBytes), capacity: formatBytes(capacity) },
-      { grace: options.patience },
-    );
+    report('low', { available: formatBytes(availableBytes), capacity: formatBytes(capacity) });
   },
 });

@@ -1,7 +1,7 @@
 import { PodLog, PodLogSample } from 'kubefault/documents';
 import { CronJob, Job, Namespace, Node, Pod, Service } from 'kubefault/resources';
 import {
-  addressesTold,
+  configuredAddresses,
   containersWithoutState,
   defineCheck,
   excerpt,
@@ -78,7 +78,7 @@ export default defineCheck({
       known.add(key);
     };
     for (const container of [...(spec.initContainers ?? []), ...spec.containers])
-      for (const address of addressesTold(container)) say(container.name ?? '', address.replace(/:\d+$/, ''));
+      for (const address of configuredAddresses(container)) say(container.name ?? '', address.replace(/:\d+$/, ''));
     if (isPod && containersWithoutState(object).length > 0) cannotTell('the state of a container is not reported');
     for (const log of logs) for (const { host, line } of unresolvedIn(log, older)) say(log.container, host, line);
   },

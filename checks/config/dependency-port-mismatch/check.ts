@@ -1,5 +1,5 @@
 import { Pod, Service } from 'kubefault/resources';
-import { addressesTold, defineCheck, formatRef, servicesIn } from 'kubefault/sdk';
+import { configuredAddresses, defineCheck, formatRef, servicesIn } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -23,7 +23,7 @@ export default defineCheck({
     const { containers = [], initContainers = [] } = pod.spec ?? {};
     if (containers.length === 0) return cannotTell('names no container');
     for (const { name: container = '', ...settings } of [...initContainers, ...containers])
-      for (const address of addressesTold(settings)) {
+      for (const address of configuredAddresses(settings)) {
         const port = /:(\d+)$/.exec(address)?.[1];
         if (port === undefined) continue;
         const [ref] = servicesIn([address], pod, { get });

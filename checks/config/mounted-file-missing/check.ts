@@ -1,5 +1,5 @@
 import { ConfigMap, Pod } from 'kubefault/resources';
-import { condition, defineCheck, joinSome, keysOfConfigMap } from 'kubefault/sdk';
+import { defineCheck, isReady, joinSome, keysOfConfigMap } from 'kubefault/sdk';
 import { filesMountedBy } from './facts.ts';
 
 const text =
@@ -22,7 +22,6 @@ export default defineCheck({
     if (!pod.spec?.containers?.length) return cannotTell('names no container');
     const files = filesMountedBy(pod.spec);
     if (files.length === 0) return skip('mounts no single file of a ConfigMap');
-    const isReady = condition(pod, 'Ready')?.status === 'True';
     for (const { configMap, container, path, key, paths } of files) {
       const found = get(ConfigMap, { namespace, name: configMap });
       if (!found) continue;
@@ -30,7 +29,7 @@ export default defineCheck({
       if (there.some(name => name === key || name.startsWith(`${key}/`))) continue;
       const data = { configMap, container, path, key, keys: joinSome(there, 5) || '(none)' };
       const related = [{ kind: 'ConfigMap', namespace, name: configMap }];
-      report(isReady ? 'missingUnharmed' : 'missing', data, { key: `${container} ${path}`, since, related });
+      report(isReady(pod) ? 'missingUnharmed' : 'missing', data, { key: `${container} ${path}`, since, related });
     }
   },
 });

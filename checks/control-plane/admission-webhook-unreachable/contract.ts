@@ -44,7 +44,7 @@ export default defineContract(check, {
       {
         on,
         message: 'blocks',
-        text: 'webhook rules.shop.example.com blocks what it matches: Service shop/rules is headless, and the API server calls the cluster address',
+        text: 'webhook rules.shop.example.com blocks what it matches: Service shop/rules is headless, and the API server calls the ClusterIP',
       },
     ],
     'fail-endpoints-null': [{ on, message: 'blocks' }],
@@ -53,7 +53,7 @@ export default defineContract(check, {
       {
         on,
         message: 'blocks',
-        text: 'webhook rules.shop.example.com blocks what it matches: the certificates of its caBundle are expired since 2025-12-01T00:00:00Z',
+        text: 'webhook rules.shop.example.com blocks what it matches: the certificates in its caBundle expired at 2025-12-01T00:00:00Z',
       },
     ],
     'fail-ca-unreadable': [{ on, message: 'blocks' }],

@@ -23,7 +23,6 @@ export default defineCheck({
       items: { type: 'string' },
       default: [] as readonly string[],
     },
-    patience: { description: 'For how long one may fail', type: 'string', format: 'duration', default: '15s' },
   },
   messages: {
     checkFails: 'its API server reports that {check} fails (/{path})',
@@ -39,15 +38,13 @@ export default defineCheck({
   },
 
   examine(_, { options, read, report }) {
-    const grace = options.patience;
     const told = new Set<string>(options.ignoreChecks);
     for (const { path, document } of paths) {
       const health = read(document, {});
       const names = failing(health).map(({ name }) => name);
-      if (!health.healthy && names.length === 0)
-        report('statusOnly', { status: health.status, path }, { key: path, grace });
+      if (!health.healthy && names.length === 0) report('statusOnly', { status: health.status, path }, { key: path });
       for (const name of names.filter(name => !told.has(name)))
-        report('checkFails', { check: excerpt(name, 100), path }, { key: name, grace });
+        report('checkFails', { check: excerpt(name, 100), path }, { key: name });
       for (const name of names) told.add(name);
     }
   },

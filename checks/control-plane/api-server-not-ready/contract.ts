@@ -3,7 +3,7 @@ import check from './check.ts';
 
 const on = 'Cluster cluster';
 /** Nothing in an answer says since when: a fixture, which is one look, fails at once or not at all. */
-const atOnce = { patience: '0s' };
+const atOnce = { grace: '0s' };
 
 export default defineContract(check, {
   pass: ['pass-ready', 'pass-status-alone', 'pass-ignored-check-fails', 'pass-excluded'],

@@ -1,6 +1,6 @@
 import { PodLog } from 'kubefault/documents';
 import { Lease, Pod } from 'kubefault/resources';
-import { componentOf, defineCheck, failedRequests, judgeLeader } from 'kubefault/sdk';
+import { componentOf, defineCheck, examineLeader, failedRequests } from 'kubefault/sdk';
 
 const leaders = ['kube-scheduler', 'kube-controller-manager'];
 
@@ -37,7 +37,7 @@ export default defineCheck({
     if (state?.waiting || state?.terminated) return skip('does not run');
     if (!state?.running) return cannotTell('the state of its container is not reported');
     const lease = get(Lease, { namespace: 'kube-system', name: component });
-    const problem = judgeLeader(lease, component, { list }, time => older(time, '1m'));
+    const problem = examineLeader(lease, component, { list }, time => older(time, '1m'));
     const lacksLeader = problem !== undefined && !('skip' in problem);
     // If a Node is lost, its Pods are not Ready, although the kubelet has last said that their containers are.
     if (!lacksLeader && container?.ready) return skip('is Ready, and its component works');

@@ -1,5 +1,13 @@
 import { Node, Pod } from 'kubefault/resources';
-import { condition, defineCheck, flagValue, isControlPlaneNode, staticComponents, withNodes } from 'kubefault/sdk';
+import {
+  condition,
+  defineCheck,
+  flagValue,
+  isControlPlaneNode,
+  isReady,
+  staticComponents,
+  withNodes,
+} from 'kubefault/sdk';
 
 /** Every installer that uses static Pods runs these components side by side. */
 const sideBySide = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
@@ -26,14 +34,7 @@ export default defineCheck({
   subject: Node,
   ignores: ['being-deleted'],
   reads: [Pod],
-  options: {
-    patience: {
-      description: 'For how long a component may be absent, as while its manifest changes',
-      type: 'string',
-      format: 'duration',
-      default: '3m',
-    },
-  },
+  grace: '3m',
   messages: {
     missing: 'does not run {component}',
     missingEverywhere: {
@@ -54,7 +55,7 @@ export default defineCheck({
     'node/kubelet-unhealthy': 'same-node',
   },
 
-  examine(node, { cannotTell, derive, list, options, report, skip }) {
+  examine(node, { cannotTell, derive, list, report, skip }) {
     const { name } = node.metadata;
     if (!isControlPlaneNode(node)) return skip('is no control plane Node');
     const pods = derive(staticComponents);
@@ -65,8 +66,7 @@ export default defineCheck({
     if (ready !== 'True') return cannotTell('does not report, so its static Pods may be of the past');
 
     const podHere = (component: string) => pods.get(component)?.find(({ spec }) => spec?.nodeName === name);
-    const grace = options.patience;
-    if (!sideBySide.some(podHere)) return report('none', {}, { grace });
+    if (!sideBySide.some(podHere)) return report('none', {});
     const server = podHere('kube-apiserver');
     if (pods.has('etcd') && server && !usesOwnEtcd(server) && !hasCommandLine(server))
       cannotTell('the flags of its API server are not known: they say whether etcd runs here');
@@ -74,8 +74,8 @@ export default defineCheck({
       pods.has('etcd') && server && usesOwnEtcd(server) && (hasEtcdRole(node) || !list(Node).some(hasEtcdRole));
     for (const component of [...sideBySide, ...(ownsEtcd ? ['etcd'] : [])].filter(expected => !podHere(expected))) {
       const peers = pods.get(component) ?? [];
-      const hasHealthyPeer = (): boolean => peers.some(pod => condition(pod, 'Ready')?.status === 'True');
-      report('missing', { component }, { key: component, grace, related: withNodes(peers), hasHealthyPeer });
+      const hasHealthyPeer = (): boolean => peers.some(isReady);
+      report('missing', { component }, { key: component, related: withNodes(peers), hasHealthyPeer });
     }
   },
 

@@ -3,7 +3,7 @@ import check from './check.ts';
 
 const on = 'Node cp-1';
 /** A fixture is one look, and no object says when a Pod vanished. */
-const atOnce = { patience: '0s' };
+const atOnce = { grace: '0s' };
 
 export default defineContract(check, {
   pass: ['pass-all-run', 'pass-external-etcd', 'pass-etcd-on-other-nodes'],

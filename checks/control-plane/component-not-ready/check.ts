@@ -7,7 +7,7 @@ import {
   defineCheck,
   frequentRestarts,
   isFinished,
-  lastWords,
+  lastLogLines,
   unreadiness,
 } from 'kubefault/sdk';
 import { componentIn, peersOf } from './facts.ts';
@@ -91,6 +91,6 @@ export default defineCheck({
 
   *evidence(pod, { read }) {
     yield `on Node ${pod.spec?.nodeName ?? '(none)'}`;
-    yield* lastWords(pod, { read });
+    yield* lastLogLines(pod, { read });
   },
 });

@@ -36,14 +36,14 @@ export default defineContract(check, {
       {
         on: 'Pod kube-system/kube-apiserver-cp-1',
         message: 'noneReady',
-        text: 'is not Ready, and no other kube-apiserver is: container kube-apiserver runs and is not ready',
+        text: 'is not Ready, and no other kube-apiserver is: container kube-apiserver is running but not ready',
       },
     ],
     'fail-failed': [
       {
         on,
         message: 'noneReady',
-        text: 'is not Ready, and no other kube-scheduler is: container kube-scheduler ended with exit code 137',
+        text: 'is not Ready, and no other kube-scheduler is: container kube-scheduler terminated with exit code 137',
       },
     ],
     'fail-never-started': [

@@ -1,8 +1,8 @@
 import { Pod } from 'kubefault/resources';
 import {
   componentOf,
-  condition,
   isBeingDeleted,
+  isReady,
   type Reader,
   type Ref,
   staticComponents,
@@ -35,7 +35,7 @@ export function peersOf(
   const peers = others.filter(other => componentIn(other, prefixes) === component);
   const members = derive(staticComponents).get('etcd') ?? [];
   return {
-    isOneReady: peers.some(peer => !isBeingDeleted(peer) && condition(peer, 'Ready')?.status === 'True'),
+    isOneReady: peers.some(peer => !isBeingDeleted(peer) && isReady(peer)),
     related: withNodes([pod, ...peers.slice(0, most), ...members]),
   };
 }

@@ -1,10 +1,10 @@
 import { Deployment, Lease, Namespace, Node, Pod, ServiceAccount } from 'kubefault/resources';
 import {
   defineCheck,
+  examineLeader,
   formatReadiness,
   formatRef,
   isControlPlaneNode,
-  judgeLeader,
   leaseAge,
   plural,
   type Reader,
@@ -48,7 +48,7 @@ export default defineCheck({
   },
 
   examine(lease, { cannotTell, list, older, options, report, skip }) {
-    const leader = judgeLeader(lease, own.name, { list }, time => older(time, options.maxAge));
+    const leader = examineLeader(lease, own.name, { list }, time => older(time, options.maxAge));
     if (leader && 'skip' in leader) return skip(leader.skip);
     if (leader) return report(leader.message, leader.data, { since: leader.since, related: managers });
     if (lease) return;

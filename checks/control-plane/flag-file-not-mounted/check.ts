@@ -1,5 +1,5 @@
 import { Pod } from 'kubefault/resources';
-import { componentOf, condition, defineCheck, excerpt, mountedFile } from 'kubefault/sdk';
+import { componentOf, defineCheck, excerpt, isReady, mountedFile } from 'kubefault/sdk';
 import { filesInFlags } from './facts.ts';
 
 export default defineCheck({
@@ -21,7 +21,7 @@ export default defineCheck({
     const component = componentOf(pod);
     if (!component) return skip('is no component of the control plane');
     // A component reads its files at its start. If it is Ready, the files are in its image.
-    if (condition(pod, 'Ready')?.status === 'True') return;
+    if (isReady(pod)) return;
     const { containers = [], volumes = [] } = pod.spec ?? {};
     const container = containers.find(({ name }) => name === component) ?? containers[0];
     if (!container?.command?.length && !container?.args?.length) return cannotTell('its command line is not known');

@@ -1,5 +1,14 @@
 import { EndpointSlice, Pod, Service } from 'kubefault/resources';
-import { condition, defineCheck, excerpt, readyEndpoints, slicesOf, staticComponents, withNodes } from 'kubefault/sdk';
+import {
+  condition,
+  defineCheck,
+  excerpt,
+  isReady,
+  readyEndpoints,
+  slicesOf,
+  staticComponents,
+  withNodes,
+} from 'kubefault/sdk';
 import { advertisedAddress } from './facts.ts';
 
 export default defineCheck({
@@ -11,14 +20,7 @@ export default defineCheck({
   subject: Service,
   ignores: ['being-deleted'],
   reads: [EndpointSlice, Pod],
-  options: {
-    patience: {
-      description: 'For how long the endpoints may differ, as while an API server starts',
-      type: 'string',
-      format: 'duration',
-      default: '1m',
-    },
-  },
+  grace: '1m',
   messages: {
     none: { text: 'has no endpoint, so no Pod finds the API server', severity: 'critical' },
     stale: 'leads to {address}, where no API server runs',
@@ -32,10 +34,9 @@ export default defineCheck({
     'Remove --endpoint-reconciler-type from kube-apiserver.yaml on all control plane Nodes: the default is right.',
   causedBy: { 'control-plane/component-not-ready': 'related' },
 
-  examine(service, { cannotTell, derive, list, options, report, skip }) {
+  examine(service, { cannotTell, derive, list, report, skip }) {
     const { namespace, name } = service.metadata;
     if (namespace !== 'default' || name !== 'kubernetes') return skip('is not the Service of the API server');
-    const grace = options.patience;
     const published = new Set(
       slicesOf(service, { list })
         .flatMap(readyEndpoints)
@@ -43,7 +44,7 @@ export default defineCheck({
     );
     const servers = derive(staticComponents).get('kube-apiserver') ?? [];
     const related = withNodes(servers);
-    if (published.size === 0) return report('none', {}, { grace, related });
+    if (published.size === 0) return report('none', {}, { related });
 
     if (servers.length === 0) return skip('no API server runs as a static Pod');
     const addresses = servers.map(advertisedAddress);
@@ -54,18 +55,16 @@ export default defineCheck({
     for (const address of published) {
       const here = servers.filter((_, i) => addresses[i] === address);
       const data = { address: excerpt(address) };
-      if (here.length === 0) report('stale', data, { key: address, grace, related });
+      if (here.length === 0) report('stale', data, { key: address, related });
       // The last API server never removes its own address.
       else if (servers.some(isReady) && !here.some(isReady))
-        report('notReady', data, { key: address, grace, related: withNodes(here) });
+        report('notReady', data, { key: address, related: withNodes(here) });
     }
     for (const [i, server] of servers.entries()) {
       const address = addresses[i] ?? '';
       const since = condition(server, 'Ready')?.lastTransitionTime;
       if (isReady(server) && !published.has(address))
-        report('left', { address: excerpt(address) }, { key: server.metadata.name, grace, since });
+        report('left', { address: excerpt(address) }, { key: server.metadata.name, since });
     }
   },
 });
-
-const isReady = (server: Pod): boolean => condition(server, 'Ready')?.status === 'True';

@@ -3,7 +3,7 @@ import check from './check.ts';
 
 const on = 'Service default/kubernetes';
 /** A fixture is one look, and a slice does not say when an address became wrong. */
-const atOnce = { patience: '0s' };
+const atOnce = { grace: '0s' };
 
 export default defineContract(check, {
   pass: ['pass-two-servers', 'pass-one-address-for-all', 'pass-only-server-not-ready'],

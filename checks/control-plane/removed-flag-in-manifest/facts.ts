@@ -1,5 +1,5 @@
 import type { Pod } from 'kubefault/resources';
-import { type Container, removedFeatureGates } from 'kubefault/sdk';
+import { type Container, parseFlags, removedFeatureGates } from 'kubefault/sdk';
 
 /** A flag, feature gate or admission plugin on the command line of a component. */
 interface Setting {
@@ -61,30 +61,19 @@ const removedSettings: readonly RemovedSetting[] = components.flatMap(component 
 const pluginFlags = new Set(['enable-admission-plugins', 'disable-admission-plugins', 'admission-control']);
 
 /**
- * Finds the flags on a command line, and the feature gates and admission plugins in their values. The name of a flag
- * can have `_` instead of `-`, and a flag can occur more than once. Words before the component belong to another
+ * Finds the flags on a command line, and the feature gates and admission plugins in their values. Words before the component belong to another
  * program, such as `/go-runner --log-file=x /usr/local/bin/kube-apiserver`.
  */
 function settingsOf(component: string, { command = [], args = [] }: Container): readonly Setting[] {
   const line = [...command, ...args].flatMap(text => text.split(/\s+/)).map(word => word.replaceAll(/["']/g, ''));
   const words = line.slice(line.findIndex(word => !word.startsWith('-') && word.split('/').at(-1) === component) + 1);
-  return words.flatMap((word, i) => {
-    const [, flag, inline] = /^--([\w-]+)(?:=(.*))?$/.exec(word) ?? [];
-    if (flag === undefined) return [];
-    const name = flag.replaceAll('_', '-');
-    const next = words[i + 1] ?? '';
-    const values = (inline ?? (next.startsWith('-') ? '' : next)).split(',').filter(Boolean);
-    const of = (kind: Setting['kind'], names: readonly string[]): Setting[] =>
-      names.map(value => ({ kind, name: value }));
+  return parseFlags(words).flatMap(({ name, value = '' }): readonly Setting[] => {
+    const values = value.split(',').filter(Boolean);
+    const gates = name === 'feature-gates' ? values.map(gate => gate.split('=')[0] ?? '') : [];
     return [
-      ...of('flag', [name]),
-      ...(name === 'feature-gates'
-        ? of(
-            'gate',
-            values.map(value => value.split('=')[0] ?? ''),
-          )
-        : []),
-      ...(pluginFlags.has(name) ? of('plugin', values) : []),
+      { kind: 'flag', name },
+      ...gates.map(gate => ({ kind: 'gate', name: gate }) as const),
+      ...(pluginFlags.has(name) ? values : []).map(plugin => ({ kind: 'plugin', name: plugin }) as const),
     ];
   });
 }

@@ -1,8 +1,8 @@
 import { Lease, Pod } from 'kubefault/resources';
 import {
   defineCheck,
+  examineLeader,
   formatReadiness,
-  judgeLeader,
   leaseAge,
   plural,
   staticComponents,
@@ -44,7 +44,7 @@ export default defineCheck({
 
   examine(lease, { cannotTell, derive, list, older, options, report, skip }) {
     const schedulers = (): readonly Pod[] => derive(staticComponents).get(own.name) ?? [];
-    const leader = judgeLeader(lease, own.name, { list }, time => older(time, options.maxAge));
+    const leader = examineLeader(lease, own.name, { list }, time => older(time, options.maxAge));
     if (leader && 'skip' in leader) return skip(leader.skip);
     if (leader) return report(leader.message, leader.data, { since: leader.since, related: withNodes(schedulers()) });
     if (lease) return;

@@ -1,6 +1,6 @@
 import { PodLog } from 'kubefault/documents';
 import { Pod, Service } from 'kubefault/resources';
-import { containersWithoutState, defineCheck, findClusterDns, isFinished, lastWords, plural } from 'kubefault/sdk';
+import { containersWithoutState, defineCheck, findClusterDns, isFinished, lastLogLines, plural } from 'kubefault/sdk';
 import { crashesOf } from './facts.ts';
 
 export default defineCheck({
@@ -53,6 +53,6 @@ export default defineCheck({
     const others = list(Pod, { namespace: pod.metadata.namespace, labels: { matchLabels: pod.metadata.labels } });
     const nodes = new Set(others.flatMap(({ spec }) => spec?.nodeName ?? []));
     yield `on Node ${pod.spec?.nodeName ?? '(none)'}; ${plural(others.length, 'Pod')} with its labels on ${[...nodes].join(', ')}`;
-    yield* lastWords(pod, { read });
+    yield* lastLogLines(pod, { read });
   },
 });

@@ -1,6 +1,6 @@
 import { KubeletConfigz, PodLog } from 'kubefault/documents';
 import { ConfigMap, Pod, Service } from 'kubefault/resources';
-import { condition, defineCheck, findClusterDns } from 'kubefault/sdk';
+import { defineCheck, findClusterDns, isReady } from 'kubefault/sdk';
 import { loopIn } from './facts.ts';
 
 const corefile = { namespace: 'kube-system', name: 'coredns' } as const;
@@ -70,5 +70,3 @@ export default defineCheck({
     if (node) yield `resolvConf of its kubelet: ${read(KubeletConfigz, { node }).resolvConf}`;
   },
 });
-
-const isReady = (pod: Pod): boolean => condition(pod, 'Ready')?.status === 'True';

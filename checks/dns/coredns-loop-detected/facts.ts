@@ -5,7 +5,7 @@ import { excerpt } from 'kubefault/sdk';
  * Matches the log line with which the plugin `loop` ends CoreDNS. Earlier releases use other words.
  * https://coredns.io/plugins/loop/
  */
-const lastWords =
+const lastLogLines =
   /plugin\/loop: (Loop \(.*?\) detected(?: for zone "[^"]*")?|Forwarding loop detected(?: in "[^"]*" zone)?|Seen .* more than twice)/i;
 
 /**
@@ -15,6 +15,6 @@ const lastWords =
 export function loopIn(
   log: PodLog | undefined,
 ): { readonly at: string | undefined; readonly line: string } | undefined {
-  const last = log?.tail.findLast(({ text }) => lastWords.test(text));
-  return last && { at: last.at, line: excerpt(lastWords.exec(last.text)?.[1] ?? '') };
+  const last = log?.tail.findLast(({ text }) => lastLogLines.test(text));
+  return last && { at: last.at, line: excerpt(lastLogLines.exec(last.text)?.[1] ?? '') };
 }

@@ -1,6 +1,6 @@
 import { PodLog } from 'kubefault/documents';
 import { Pod, Service } from 'kubefault/resources';
-import { condition, containersWithoutState, defineCheck, excerpt, findClusterDns } from 'kubefault/sdk';
+import { containersWithoutState, defineCheck, excerpt, findClusterDns, isReady } from 'kubefault/sdk';
 
 /** CoreDNS repeats this line at each readiness probe until the plugin `kubernetes` has read its lists. */
 const waiting = /plugin\/ready: (?:Plugins not ready|Still waiting on): .*kubernetes/;
@@ -44,7 +44,7 @@ export default defineCheck({
   examine(pod, { cannotTell, derive, list, older, read, report, settings, skip }) {
     const dns = findClusterDns(settings, { derive, list });
     if (!dns.includes(pod)) return skip('is no Pod of cluster DNS');
-    if (condition(pod, 'Ready')?.status === 'True') return;
+    if (isReady(pod)) return;
     if (!pod.status?.phase || containersWithoutState(pod).length > 0)
       cannotTell('the state of a container is not reported');
 

@@ -25,7 +25,7 @@ export function reasonToWait(pod: Pod, node: Node | undefined): string {
   if (ready?.status !== 'True')
     return `its Node ${name} is not Ready: ${excerpt(ready?.message ?? ready?.reason ?? 'no reason given')}`;
   const waits = containerStatuses(pod).flatMap(({ name, state }) =>
-    state?.waiting ? `container ${name} is in ${state.waiting.reason ?? 'an unknown wait'}` : [],
+    state?.waiting ? `container ${name} is in ${state.waiting.reason ?? 'state Waiting'}` : [],
   );
   return `on Node ${name} ${waits.join(', ') || 'its kubelet says nothing of it'}`;
 }

@@ -1,13 +1,13 @@
 import { PodLog } from 'kubefault/documents';
 import { Pod, Service } from 'kubefault/resources';
 import {
-  condition,
   containerStatuses,
   containersWithoutState,
   defineCheck,
   excerpt,
   findClusterDns,
   isFinished,
+  isReady,
 } from 'kubefault/sdk';
 
 /**
@@ -43,7 +43,7 @@ export default defineCheck({
     const dns = findClusterDns(settings, { derive, list });
     if (!dns.includes(pod)) return skip('is no Pod of cluster DNS');
     if (isFinished(pod)) return skip('will not start again');
-    if (condition(pod, 'Ready')?.status === 'True') return;
+    if (isReady(pod)) return;
     if (!pod.status?.phase || containersWithoutState(pod).length > 0)
       cannotTell('the state of a container is not reported');
 

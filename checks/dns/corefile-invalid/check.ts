@@ -1,6 +1,6 @@
 import { PodLog } from 'kubefault/documents';
 import { ConfigMap, Pod, Service } from 'kubefault/resources';
-import { condition, defineCheck, findClusterDns, lastManaged, plural, prefetch, toRef } from 'kubefault/sdk';
+import { defineCheck, findClusterDns, isReady, lastManaged, plural, prefetch, toRef } from 'kubefault/sdk';
 import { hasPlugin, hiddenServices, logsOf, readsCorefile, verdictIn } from './facts.ts';
 
 export default defineCheck({
@@ -58,8 +58,7 @@ export default defineCheck({
 
     const written = lastManaged(configMap.metadata, 'data');
     const isAfterChange = (time = ''): boolean => Date.parse(time) >= Date.parse(written ?? '');
-    const isLoaded = (pod: Pod): boolean =>
-      condition(pod, 'Ready')?.status === 'True' && isAfterChange(pod.metadata.creationTimestamp);
+    const isLoaded = (pod: Pod): boolean => isReady(pod) && isAfterChange(pod.metadata.creationTimestamp);
     if (pods.some(isLoaded)) return;
 
     prefetch(

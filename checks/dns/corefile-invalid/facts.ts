@@ -1,6 +1,6 @@
 import type { PodLog, PodLogKey } from 'kubefault/documents';
 import type { Pod, Service } from 'kubefault/resources';
-import { type CorefilePlugin, condition, type Duration, excerpt, isInZone, pluginsIn } from 'kubefault/sdk';
+import { type CorefilePlugin, type Duration, excerpt, isInZone, isReady, pluginsIn } from 'kubefault/sdk';
 
 /** The names of the containers that mount a ConfigMap. */
 function containersWith({ spec }: Pod, configMap: string): readonly string[] {
@@ -17,7 +17,7 @@ export const logsOf = (pod: Pod, configMap: string): readonly PodLogKey[] =>
   containersWith(pod, configMap).flatMap(container => {
     const key = { namespace: pod.metadata.namespace ?? '', pod: pod.metadata.name, container };
     const status = pod.status?.containerStatuses?.find(({ name }) => name === container);
-    const mayHaveCrashed = condition(pod, 'Ready')?.status !== 'True' && status?.restartCount !== 0;
+    const mayHaveCrashed = !isReady(pod) && status?.restartCount !== 0;
     return mayHaveCrashed ? [key, { ...key, previous: true }] : [key];
   });
 

@@ -1,5 +1,5 @@
 import { Pod, Service } from 'kubefault/resources';
-import { addressesTold, defineCheck, formatRef, servicesIn } from 'kubefault/sdk';
+import { configuredAddresses, defineCheck, formatRef, servicesIn } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -25,7 +25,7 @@ export default defineCheck({
     if (containers.length === 0) return cannotTell('names no container');
     const searches = (dnsConfig.searches ?? []).map(domain => domain.replace(/\.$/, ''));
     for (const container of [...initContainers, ...containers])
-      for (const address of addressesTold(container)) {
+      for (const address of configuredAddresses(container)) {
         const host = address.replace(/:\d+$/, '').replace(/\.$/, '');
         const [service] = servicesIn([address], pod, { get });
         if (!service) continue;

@@ -11,14 +11,7 @@ export default defineCheck({
   subject: Cluster,
   documents: [ApiServerReadyz],
   enriches: [Pod],
-  options: {
-    patience: {
-      description: 'For how long etcd may not answer, as while it elects a leader',
-      type: 'string',
-      format: 'duration',
-      default: '15s',
-    },
-  },
+  grace: '15s',
   messages: { unusable: 'its API server cannot use etcd: /readyz says that {checks} failed' },
   repair:
     'crictl ps -a --name etcd  # on each control plane Node; then read the log of etcd, and --etcd-servers of the API server',
@@ -30,7 +23,7 @@ export default defineCheck({
     'access/cluster-certs-expiring': 'related',
   },
 
-  examine(_, { cannotTell, options, read, report }) {
+  examine(_, { cannotTell, read, report }) {
     const { healthy, checks } = read(ApiServerReadyz, {});
     if (!healthy && checks.length === 0) return cannotTell('its API server is not ready, and does not say why');
     const failing = checks.filter(({ name, ok }) => !ok && name.startsWith('etcd')).map(({ name }) => name);
@@ -39,7 +32,6 @@ export default defineCheck({
       'unusable',
       { checks: excerpt(failing.join(', ')) },
       {
-        grace: options.patience,
         *related({ derive }) {
           const pods = derive(staticComponents);
           yield* withNodes([...(pods.get('etcd') ?? []), ...(pods.get('kube-apiserver') ?? [])]);

@@ -3,7 +3,7 @@ import check from './check.ts';
 
 const on = 'Cluster cluster';
 /** A fixture is one look, and the answer does not say since when a check fails. */
-const atOnce = { patience: '0s' };
+const atOnce = { grace: '0s' };
 
 export default defineContract(check, {
   pass: ['pass-ready', 'pass-status-alone', 'pass-other-check-fails'],

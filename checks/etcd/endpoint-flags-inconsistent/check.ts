@@ -1,5 +1,5 @@
 import { Pod } from 'kubefault/resources';
-import { componentOf, condition, defineCheck, excerpt, flagsOf, isServed, overlap, urlsIn } from 'kubefault/sdk';
+import { componentOf, defineCheck, excerpt, flagsOf, isReady, isServed, overlap, urlsIn } from 'kubefault/sdk';
 import { problemOf } from './facts.ts';
 
 /** The flags for the addresses where etcd listens, and for the addresses that etcd tells others. */
@@ -53,7 +53,7 @@ export default defineCheck({
     const members = flags.get('initial-cluster')?.split(',') ?? [];
     const name = flags.get('name');
     const isKnown = !name || members.length === 0 || members.some(member => member.startsWith(`${name}=`));
-    if (!isKnown && condition(pod, 'Ready')?.status !== 'True') report('nameUnknown', { name: excerpt(name) });
+    if (!isKnown && !isReady(pod)) report('nameUnknown', { name: excerpt(name) });
   },
 
   evidence: pod =>

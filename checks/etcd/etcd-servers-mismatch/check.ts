@@ -28,18 +28,13 @@ export default defineCheck({
   ignores: ['being-deleted'],
   reads: [ConfigMap, Node],
   keeps: ['ConfigMap kube-system/kubeadm-config data.ClusterConfiguration'],
+  grace: '1m',
   options: {
     allowedEndpoints: {
       description: 'URLs that belong to no member, such as that of a load balancer',
       type: 'array',
       items: { type: 'string' },
       default: [] as readonly string[],
-    },
-    patience: {
-      description: 'For how long a member may be missing, as during an upgrade',
-      type: 'string',
-      format: 'duration',
-      default: '1m',
     },
   },
   messages: {
@@ -68,7 +63,7 @@ export default defineCheck({
     }));
     if (members.length === 0 && external.length === 0) return skip('uses an etcd whose members the API does not show');
     if (listeners.some(listener => listener.urls.length === 0)) return skip('uses an etcd that does not show its URLs');
-    const at = { grace: options.patience, related: members.map(toRef) };
+    const at = { related: members.map(toRef) };
     for (const url of urls) {
       const reachable = listeners
         .filter(listener => !isLocal(url) || listener.node === name)

@@ -3,7 +3,7 @@ import check from './check.ts';
 
 const on = 'Pod kube-system/kube-apiserver-cp-1';
 /** A fixture is one look, and the command line does not say since when it is wrong. */
-const atOnce = { patience: '0s' };
+const atOnce = { grace: '0s' };
 
 export default defineContract(check, {
   pass: ['pass-local-member', 'pass-all-members', 'pass-load-balancer', 'pass-external'],

@@ -10,15 +10,10 @@ export default defineCheck({
   subject: Cluster,
   reads: [ConfigMap, Node, Pod],
   keeps: ['ConfigMap kube-system/kubeadm-config data.ClusterConfiguration'],
+  grace: '1m',
   options: {
     minMembers: { description: 'The fewest members that are enough', type: 'integer', minimum: 1, default: 3 },
     allowSingle: { description: 'Accept an etcd of one member', type: 'boolean', default: false },
-    patience: {
-      description: 'For how long a member may be missing, as during an upgrade',
-      type: 'string',
-      format: 'duration',
-      default: '1m',
-    },
   },
   messages: {
     tooFew: 'has an etcd of {members}, which works on after the loss of {tolerated}',
@@ -42,7 +37,7 @@ export default defineCheck({
     if (external.length > 0) counts.push({ key: '', size: external.length, related: [] });
     for (const { key, size, related } of counts) {
       if (size === 1 && (options.allowSingle || isForTests)) continue;
-      const at = { key, grace: options.patience, related };
+      const at = { key, related };
       const tolerated = Math.ceil(size / 2) - 1;
       const members = plural(size, 'member');
       if (size < options.minMembers) report('tooFew', { members, tolerated: tolerated || 'none' }, at);

@@ -3,7 +3,7 @@ import check from './check.ts';
 
 const on = 'Cluster cluster';
 /** A fixture is one look, and a Pod does not say since when another is missing. */
-const atOnce = { patience: '0s' };
+const atOnce = { grace: '0s' };
 
 export default defineContract(check, {
   pass: ['pass-three', 'pass-single-allowed', 'pass-kind', 'pass-one-node', 'pass-kops'],

@@ -9,7 +9,7 @@ import {
   flagValue,
   frequentRestarts,
   isBeingDeleted,
-  lastWords,
+  lastLogLines,
   unreadiness,
   withNodes,
 } from 'kubefault/sdk';
@@ -92,6 +92,6 @@ export default defineCheck({
   *evidence(pod, { read }) {
     const urls = pod.spec?.containers?.flatMap(container => flagValue(container, 'advertise-client-urls') ?? []) ?? [];
     yield `on Node ${pod.spec?.nodeName ?? '(none)'}, at ${excerpt(urls.join(', ')) || 'an address that its flags do not say'}`;
-    yield* lastWords(pod, { read });
+    yield* lastLogLines(pod, { read });
   },
 });

@@ -35,7 +35,7 @@ export default defineContract(check, {
       {
         on: 'Pod kube-system/etcd-cp-3',
         message: 'noQuorum',
-        text: 'is not Ready, and with 0 of 3 members Ready there is no quorum of 2: container etcd runs and is not ready',
+        text: 'is not Ready, and with 0 of 3 members Ready there is no quorum of 2: container etcd is running but not ready',
       },
     ],
     'fail-one-beside-a-silent-node': [{ on, message: 'noQuorum' }],

@@ -1,5 +1,5 @@
 import { Pod } from 'kubefault/resources';
-import { componentOf, condition, defineCheck, excerpt, flagsOf } from 'kubefault/sdk';
+import { componentOf, defineCheck, excerpt, flagsOf, isReady } from 'kubefault/sdk';
 import { tlsProblems } from './facts.ts';
 
 export default defineCheck({
@@ -37,6 +37,6 @@ export default defineCheck({
     // An API server that is Ready shows that its etcd asks for no certificate. Then the finding is on etcd.
     const isEncrypted = flags.get('etcd-servers')?.includes('https://') ?? false;
     const flag = ['etcd-certfile', 'etcd-keyfile'].find(name => !flags.has(name));
-    if (isEncrypted && flag && condition(pod, 'Ready')?.status !== 'True') report('noCertificate', { flag });
+    if (isEncrypted && flag && !isReady(pod)) report('noCertificate', { flag });
   },
 });

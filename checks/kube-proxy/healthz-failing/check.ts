@@ -13,9 +13,6 @@ export default defineCheck({
   reads: [Pod],
   documents: [KubeProxyLivez],
   grace: '15s',
-  options: {
-    patience: { description: 'For how long this may last', type: 'string', format: 'duration', default: '15s' },
-  },
   messages: {
     unhealthy: 'has a kube-proxy that does not keep its rules up to date: {text}',
     refused: {
@@ -26,13 +23,13 @@ export default defineCheck({
   repair: 'kubectl logs {pod} -n kube-system --tail=50  # says why. Then delete the Pod, and a new Pod starts',
   causedBy: { 'kube-proxy/pod-not-running': 'same-node', 'kube-proxy/api-unreachable': 'same-node' },
 
-  examine(node, { list, options, read, report, skip }) {
+  examine(node, { list, read, report, skip }) {
     if (isUnready(node)) return skip('is not Ready');
     const labels = { matchLabels: { 'k8s-app': 'kube-proxy' } };
     const [proxy] = list(Pod, { namespace: 'kube-system', node: node.metadata.name, labels });
     if (!proxy) return skip('has no Pod of kube-proxy');
     const { state, text } = read(KubeProxyLivez, { node: node.metadata.name });
-    const at = { related: [toRef(proxy)], grace: options.patience };
+    const at = { related: [toRef(proxy)] };
     const data = { text: excerpt(text), pod: proxy.metadata.name };
     if (state === 'refused') report('refused', {}, at);
     else if (state === 'unhealthy') report('unhealthy', data, at);

@@ -1,6 +1,6 @@
 import { PodLog } from 'kubefault/documents';
 import { ConfigMap, DaemonSet, Node, Pod, Service } from 'kubefault/resources';
-import { condition, defineCheck, isInCrashLoop, lastWords, type Reader, toRef, unreadiness } from 'kubefault/sdk';
+import { condition, defineCheck, isInCrashLoop, lastLogLines, type Reader, toRef, unreadiness } from 'kubefault/sdk';
 import { dnsUsesServices, FelixConfiguration, isLeftOut, needsNoPod, proxies, replacementIn } from './facts.ts';
 
 const own = { kind: 'DaemonSet', namespace: 'kube-system', name: 'kube-proxy' } as const;
@@ -93,7 +93,7 @@ export default defineCheck({
     } = get(DaemonSet, own)?.status ?? {};
     yield `DaemonSet kube-proxy: ${desired ?? '?'} Nodes wanted, ${current ?? '?'} have a Pod, ${numberReady ?? '?'} are Ready`;
     const [pod] = proxies({ list }, subject.metadata.name);
-    if (pod) yield* lastWords(pod, { read });
+    if (pod) yield* lastLogLines(pod, { read });
   },
 });
 

@@ -2,6 +2,7 @@ import { ConfigMap, DaemonSet, type Node, Pod, type Service } from 'kubefault/re
 import {
   allowsNode,
   defineResource,
+  distributionOf,
   findClusterDns,
   flagValue,
   isLive,
@@ -53,14 +54,10 @@ export const isLeftOut = (node: Node, { metadata, spec }: DaemonSet): boolean =>
  */
 export function needsNoPod(node: Node): string | undefined {
   const { labels = {} } = node.metadata;
-  const { operatingSystem, kubeletVersion = '' } = node.status?.nodeInfo ?? {};
+  const { operatingSystem } = node.status?.nodeInfo ?? {};
   if ((operatingSystem ?? labels['kubernetes.io/os'] ?? 'linux') !== 'linux') return 'is no Linux Node';
   if (isVirtualNode(node)) return 'is virtual';
-  const isWithin =
-    kubeletVersion.includes('+k3s') ||
-    Object.hasOwn(labels, 'microk8s.io/cluster') ||
-    labels['eks.amazonaws.com/compute-type'] === 'auto';
-  return isWithin ? 'runs kube-proxy within its agent' : undefined;
+  return distributionOf(node).embedsKubeProxy ? 'runs kube-proxy within its agent' : undefined;
 }
 
 /** The live Pods of kube-proxy, from a DaemonSet or static. If `node` is set, only the Pods on that Node. */

@@ -13,9 +13,6 @@ export default defineCheck({
   reads: [EndpointSlice, Pod, Service],
   documents: [NodeSettings],
   grace: '1m',
-  options: {
-    patience: { description: 'For how long rules may be missing', type: 'string', format: 'duration', default: '1m' },
-  },
   messages: { missing: 'has no packet rules for {count} of {all} Services with ready endpoints: {services}' },
   repair:
     'kubectl delete pod -n kube-system -l k8s-app=kube-proxy --field-selector spec.nodeName={object.name}  # a new Pod writes all rules',
@@ -25,7 +22,7 @@ export default defineCheck({
     'kube-proxy/config-invalid': 'cluster-wide',
   },
 
-  examine(node, { cannotTell, derive, list, options, read, report, skip }) {
+  examine(node, { cannotTell, derive, list, read, report, skip }) {
     const labels = { matchLabels: { 'k8s-app': 'kube-proxy' } };
     if (list(Pod, { namespace: 'kube-system', labels }).length === 0) return skip('is in a cluster without kube-proxy');
     const settings = settingsOfMachine(node, { cannotTell, derive, read, skip });
@@ -51,6 +48,6 @@ export default defineCheck({
         3,
       ),
     };
-    if (missing.length > 0) report('missing', data, { grace: options.patience });
+    if (missing.length > 0) report('missing', data);
   },
 });

@@ -12,7 +12,7 @@ export default defineContract(check, {
   notApplicable: ['na-no-kube-proxy', 'na-no-machine'],
   inconclusive: ['inconclusive-no-machine', 'inconclusive-not-recorded', 'inconclusive-other-mode'],
   // A fixture shows one moment. So a problem in a fixture fails at once, or never.
-  options: { 'fail-one-missing': { patience: '0s' }, 'fail-none': { patience: '0s' } },
+  options: { 'fail-one-missing': { grace: '0s' }, 'fail-none': { grace: '0s' } },
   healthyWithout: {
     'Pod metadata.(labels.k8s-app)': 'a cluster without kube-proxy has other rules',
     'Service spec.(clusterIP)': 'a Service without an address has no rule',

@@ -6,6 +6,7 @@ import {
   isControlPlaneNode,
   isDnsService,
   isLive,
+  isReady,
   later,
   ownerOf,
   selectedPods,
@@ -55,9 +56,7 @@ export default defineCheck({
     const { clusterIP, selector, type } = service.spec ?? {};
     if (type === 'ExternalName' || !selector) return skip('selects no Pods');
     if (clusterIP === 'None') return skip('is headless, so its clients choose the Pods themselves');
-    const pods = selectedPods(service, { list }).filter(
-      pod => isLive(pod) && condition(pod, 'Ready')?.status === 'True',
-    );
+    const pods = selectedPods(service, { list }).filter(pod => isLive(pod) && isReady(pod));
     const [pod] = pods;
     if (!pod || pods.length < 2) return skip('has fewer than two Ready Pods');
     const [node, ...furtherNodes] = new Set(pods.map(({ spec }) => spec?.nodeName ?? ''));
@@ -69,7 +68,7 @@ export default defineCheck({
     const others = nodes.filter(
       other =>
         other.metadata.name !== node &&
-        condition(other, 'Ready')?.status === 'True' &&
+        isReady(other) &&
         allowsNode(pod, other) &&
         untolerated(pod, other).length === 0,
     );

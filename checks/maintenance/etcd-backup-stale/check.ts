@@ -13,7 +13,7 @@ function savesEtcd({ metadata: { name }, spec }: CronJob): boolean {
 }
 
 export default defineCheck({
-  version: 1,
+  version: 2,
   title: 'Every CronJob that backs up etcd has succeeded lately',
   severity: 'medium',
   profile: 'platform',

@@ -20,7 +20,7 @@ export default defineCheck({
   examine(node, { cannotTell, read, report, skip }) {
     if (!isControlPlaneNode(node)) return skip('is no control plane Node');
     const key = machineOf(node);
-    if (!key) return cannotTell('it does not say which machine it is');
+    if (!key) return cannotTell('does not report its machineID or bootID');
     const snapshots = read(EtcdSnapshots, key);
     if (!snapshots) return skip(needsPrivilegedPods);
     if (snapshots.length === 0) return skip('has no snapshot in the usual folders');

@@ -8,6 +8,7 @@ import {
   formatBudget,
   formatReadiness,
   isInCrashLoop,
+  isReady,
   podsUnder,
 } from 'kubefault/sdk';
 import { suspectAmong, unhealthyAmong } from './facts.ts';
@@ -60,7 +61,7 @@ export default defineCheck({
     const isLenient = spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow';
     const policy = isLenient ? '; those that are not Ready may go' : '';
     if (healthy >= wanted) return;
-    const loops = pods.some(pod => condition(pod, 'Ready')?.status !== 'True' && isInCrashLoop(pod, older));
+    const loops = pods.some(pod => !isReady(pod) && isInCrashLoop(pod, older));
     const data = { healthy, wanted, desired, policy, suspect: suspectAmong(pods) };
     report('exhausted', data, loops ? { ...at, grace: 0 } : at);
   },

@@ -17,7 +17,7 @@ export default defineContract(check, {
       {
         on,
         message: 'exhausted',
-        text: 'allows no eviction for now: 2 of 3 wanted Pods are healthy, and 2 have to be; those that are not Ready may go',
+        text: 'allows no eviction for now: 2 of 3 wanted Pods are healthy, and 2 desired; those that are not Ready may go',
       },
     ],
     'fail-allowed-not-set': [{ on, message: 'exhausted' }],

@@ -1,7 +1,7 @@
 import type { Pod } from 'kubefault/resources';
-import { condition, ownerOf, type Ref, toRef } from 'kubefault/sdk';
+import { isReady, ownerOf, type Ref, toRef } from 'kubefault/sdk';
 
-const isUnready = (pod: Pod): boolean => condition(pod, 'Ready')?.status !== 'True';
+const isUnready = (pod: Pod): boolean => !isReady(pod);
 
 /**
  * The object whose events say why a healthy Pod is missing, as an argument of kubectl: `pod/web-1`. If all Pods are

@@ -5,7 +5,7 @@ import { configuredVersion, describeParts, nameNodes, partsOf } from './facts.ts
 const kubeadm = { namespace: 'kube-system', name: 'kubeadm-config' } as const;
 
 export default defineCheck({
-  version: 1,
+  version: 2,
   title: 'Every part of the cluster is of one version',
   severity: 'medium',
   profile: 'platform',

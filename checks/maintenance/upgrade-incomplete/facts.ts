@@ -2,6 +2,7 @@ import { Node, type Pod } from 'kubefault/resources';
 import {
   asText,
   componentsOf,
+  distributionOf,
   formatRef,
   formatVersion,
   isBeingDeleted,
@@ -43,9 +44,7 @@ export function partsOf(
   server: Version,
   { list }: Pick<Reader<typeof Node | typeof Pod>, 'list'>,
 ): { readonly parts: readonly Part[]; readonly unknown: readonly string[] } {
-  const nodes = list(Node).filter(
-    node => !isBeingDeleted(node) && node.metadata.labels?.['type'] !== 'virtual-kubelet',
-  );
+  const nodes = list(Node).filter(node => !isBeingDeleted(node) && !distributionOf(node).lacksKubelet);
   const found = [
     ...componentsOf(components, { list }).map(({ name, pod, version }) => ({
       name,

@@ -1,8 +1,17 @@
 import { Cluster, Node, Pod } from 'kubefault/resources';
-import { apiServers, componentsOf, defineCheck, formatVersion, minorSkew, parseVersion, plural } from 'kubefault/sdk';
+import {
+  apiServers,
+  componentsOf,
+  defineCheck,
+  distributionOf,
+  formatVersion,
+  minorSkew,
+  parseVersion,
+  plural,
+} from 'kubefault/sdk';
 
 export default defineCheck({
-  version: 1,
+  version: 2,
   title: 'Every kubelet is neither newer than the API server nor too old for it',
   severity: 'medium',
   profile: 'platform',
@@ -41,7 +50,7 @@ export default defineCheck({
   causedBy: { 'maintenance/upgrade-incomplete': 'cluster-wide' },
 
   examine(node, { cannotTell, derive, options, report, skip }) {
-    if (node.metadata.labels?.['type'] === 'virtual-kubelet') return skip('is a virtual Node');
+    if (distributionOf(node).lacksKubelet) return skip('is a virtual Node');
     const version = parseVersion(node.status?.nodeInfo?.kubeletVersion);
     const servers = derive(apiServers);
     if (!version) return cannotTell('the version of its kubelet cannot be read');

@@ -4,6 +4,7 @@ import {
   condition,
   containerStatuses,
   daemonSetSuits,
+  distributionOf,
   eventTime,
   formatEvent,
   formatReadiness,
@@ -12,6 +13,7 @@ import {
   isFinished,
   isLive,
   isNetworkAgent,
+  isReady,
   isVirtualNode,
   knownNetworkAgents,
   later,
@@ -32,18 +34,14 @@ export function hasNoAgent(node: Node): string | undefined {
   if (isBeingDeleted(node)) return 'is being deleted';
   if (os !== 'linux') return 'does not run Linux';
   if (isVirtualNode(node)) return 'is a virtual Node';
-  // EKS Auto Mode: https://docs.aws.amazon.com/eks/latest/userguide/automode.html
-  return labels['eks.amazonaws.com/compute-type'] === 'auto'
-    ? 'runs its network agent as a part of its system'
-    : undefined;
+  return distributionOf(node).embedsCniAgent ? 'runs its network agent as a part of its system' : undefined;
 }
 
 /** A fact for `derive`: does a Ready Pod have another address than its Node? If so, a Pod network exists. */
 export const hasPodNetwork = ({ list }: Reader<typeof Pod>): boolean =>
   list(Pod).some(pod => {
     const { podIP, hostIP } = pod.status ?? {};
-    const isReady = isLive(pod) && condition(pod, 'Ready')?.status === 'True';
-    return isReady && !pod.spec?.hostNetwork && Boolean(podIP && hostIP) && podIP !== hostIP;
+    return isLive(pod) && isReady(pod) && !pod.spec?.hostNetwork && Boolean(podIP && hostIP) && podIP !== hostIP;
   });
 
 /** Reasons of events that say why a Pod is missing or not Ready. An object's latest event of each reason is shown. */
@@ -57,7 +55,7 @@ export function* linesOfAgents(
   for (const set of list(DaemonSet).filter(set => isNetworkAgent(set) && daemonSetSuits(set, node))) {
     const { namespace = '' } = set.metadata;
     const pods = list(Pod, { namespace, owner: toRef(set), node: node.metadata.name });
-    if (pods.some(pod => condition(pod, 'Ready')?.status === 'True')) continue;
+    if (pods.some(isReady)) continue;
     yield* pods.length > 0 ? pods.map(formatReadiness) : [`${formatRef(toRef(set))} has no Pod there`];
     for (const object of pods.length > 0 ? pods : [set]) {
       const events = read(EventsOf, toRef(object)).filter(({ reason = '' }) => telling.includes(reason));
@@ -84,7 +82,7 @@ export function podOnNode(set: DaemonSet, node: Node, { list }: Pick<Reader<type
   const pods = list(Pod, { namespace, owner: toRef(set), node: node.metadata.name }).filter(pod => !isFinished(pod));
   const account = set.spec?.template?.spec?.serviceAccountName ?? 'default';
   return {
-    isReady: pods.some(pod => !isBeingDeleted(pod) && condition(pod, 'Ready')?.status === 'True'),
+    isReady: pods.some(pod => !isBeingDeleted(pod) && isReady(pod)),
     problem: pods.map(problemOf).join(', ') || 'there is none',
     since: pods.length > 0 ? later(...pods.map(notReadySince)) : undefined,
     related: [...pods.map(toRef), toRef(set), { kind: 'ServiceAccount', namespace, name: account }],
@@ -107,8 +105,7 @@ export const setsWithReadyPod = ({ list }: Reader<typeof Pod>): ReadonlySet<stri
   new Set(
     list(Pod).flatMap(pod => {
       const owner = ownerOf(pod);
-      const isReady = condition(pod, 'Ready')?.status === 'True' && !isBeingDeleted(pod);
-      return owner?.kind === 'DaemonSet' && isReady ? [formatRef(owner)] : [];
+      return isReady(pod) && !isBeingDeleted(pod) && owner?.kind === 'DaemonSet' ? [formatRef(owner)] : [];
     }),
   );
 
@@ -134,8 +131,9 @@ export function traceOfAgent(
   const account = [...names, ...otherAccounts].flatMap(name => accounts.get(name) ?? [])[0];
   if (account) return `${formatRef(account)} is that of one`;
   const { reason } = condition(node, 'NetworkUnavailable') ?? {};
-  const isK3s = node.status?.nodeInfo?.kubeletVersion?.includes('+k3s');
-  const others = isK3s ? /^((No)?RouteCreated|FlannelIs(Up|Down))$/ : /^(No)?RouteCreated$/;
+  const others = distributionOf(node).embedsFlannel
+    ? /^((No)?RouteCreated|FlannelIs(Up|Down))$/
+    : /^(No)?RouteCreated$/;
   return reason && !others.test(reason) ? `one has said ${reason} on the Node` : undefined;
 }
 

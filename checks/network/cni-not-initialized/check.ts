@@ -1,5 +1,14 @@
 import { DaemonSet, Node, Pod } from 'kubefault/resources';
-import { condition, defineCheck, excerpt, formatReadiness, formatRef, isNetworkAgent, toRef } from 'kubefault/sdk';
+import {
+  condition,
+  defineCheck,
+  excerpt,
+  formatReadiness,
+  formatRef,
+  isNetworkAgent,
+  isReady,
+  toRef,
+} from 'kubefault/sdk';
 
 /** Matches the kubelet's message that the container runtime has no Pod network. Earlier releases use other words. */
 const noNetwork =
@@ -35,7 +44,7 @@ export default defineCheck({
     if (ready.status !== 'False') return cannotTell('its Ready condition is neither True, False nor Unknown');
     if (!ready.message) return cannotTell('is not Ready and does not say why');
     if (!noNetwork.test(ready.message)) return;
-    const hasHealthyPeer = (): boolean => list(Node).some(other => condition(other, 'Ready')?.status === 'True');
+    const hasHealthyPeer = (): boolean => list(Node).some(isReady);
     report('notInitialized', { message: excerpt(ready.message, 200) }, { hasHealthyPeer });
   },
 

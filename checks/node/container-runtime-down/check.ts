@@ -29,7 +29,7 @@ export default defineCheck({
   examine(node, { cannotTell, report, skip }) {
     const ready = condition(node, 'Ready');
     if (!ready) return cannotTell('has no condition Ready');
-    if (ready.status === 'Unknown') return skip('has stopped reporting');
+    if (ready.status === 'Unknown') return skip('has stopped posting its status');
     if (ready.status === 'True') return;
     if (ready.message === undefined) return cannotTell('does not say why it is not Ready');
     const data = { message: excerpt(ready.message), runtime: runtimeServiceOf(node) };

@@ -1,5 +1,5 @@
 import { Cluster, Node } from 'kubefault/resources';
-import { condition, defineCheck, excerpt, plural, toRef } from 'kubefault/sdk';
+import { defineCheck, excerpt, isReady, plural, toRef } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -50,7 +50,6 @@ export default defineCheck({
         if (value !== undefined) return labels[key] === value;
         return key === '' || Object.hasOwn(labels, key);
       });
-      const isReady = (node: Node): boolean => condition(node, 'Ready')?.status === 'True';
       const number = ofLabel.filter(isReady).length;
       if (number >= wanted) continue;
       const related = ofLabel.filter(node => !isReady(node)).map(toRef);

@@ -12,7 +12,7 @@ export default defineCheck({
   since: { condition: 'Ready' },
   messages: {
     silent: 'has not reported since {heartbeat} (Ready is Unknown)',
-    neverReported: 'has no Ready condition: its kubelet has never reported',
+    neverReported: 'has no Ready condition: its kubelet has never posted its status',
     lastWorkerSilent: {
       escalates: 'silent',
       text: 'has not reported since {heartbeat} (Ready is Unknown), and no worker is Ready',

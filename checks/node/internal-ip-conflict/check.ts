@@ -29,8 +29,8 @@ export default defineCheck({
   },
 
   examine(node, { cannotTell, derive, report, skip }) {
-    if (isVirtualNode(node)) return skip('is no machine');
-    if (condition(node, 'Ready')?.status === 'Unknown') return skip('has stopped reporting');
+    if (isVirtualNode(node)) return skip('is a virtual Node');
+    if (condition(node, 'Ready')?.status === 'Unknown') return skip('has stopped posting its status');
     const addresses = internalAddressesOf(node);
     if (addresses.length === 0) {
       const known = (node.status?.addresses ?? []).map(({ type, address }) => `${type} ${address}`);

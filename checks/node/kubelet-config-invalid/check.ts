@@ -1,6 +1,6 @@
 import { NodeSettings } from 'kubefault/documents';
 import { Node } from 'kubefault/resources';
-import { defineCheck, excerpt, isUnready, minorVersion, settingsOfMachine } from 'kubefault/sdk';
+import { defineCheck, excerpt, isUnready, minorVersion, parseFlags, settingsOfMachine } from 'kubefault/sdk';
 
 /** Flags that the kubelet no longer has, and the first minor version without them. */
 const removed: readonly (readonly [flag: string, since: number])[] = [
@@ -53,8 +53,9 @@ export default defineCheck({
     else if (lenient) report('ignored', { line: excerpt(lenient) });
     const version = minorVersion(targetVersion) ?? minorVersion(kubeletVersion?.replace('Kubernetes ', ''));
     if (version === undefined) return cannotTell('its machine does not show the version of the kubelet');
+    // The flags are the values of environment variables: `KUBELET_KUBEADM_ARGS="--flag=value"`.
+    const flags = parseFlags(kubeletFlags.split(/=(?=["']?--)/)).map(({ name }) => name);
     for (const [flag, since] of removed)
-      if (version >= since && new RegExp(`--${flag}(?:=|\\s|"|$)`).test(kubeletFlags))
-        report('removedFlag', { flag, since }, { key: flag });
+      if (version >= since && flags.includes(flag)) report('removedFlag', { flag, since }, { key: flag });
   },
 });

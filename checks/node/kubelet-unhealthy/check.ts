@@ -20,9 +20,6 @@ export default defineCheck({
   documents: [KubeletHealthz],
   // A kubelet that restarts does not answer for a moment.
   grace: '15s',
-  options: {
-    patience: { description: 'For how long this may last', type: 'string', format: 'duration', default: '15s' },
-  },
   messages: {
     unhealthy: 'has a kubelet whose health check fails: {text}',
     noAnswer: 'has a kubelet that does not answer the API server: {text}',
@@ -41,10 +38,10 @@ export default defineCheck({
     'access/kubelet-client-cert-untrusted': 'same-node',
   },
 
-  examine(node, { options, read, report, skip }) {
+  examine(node, { read, report, skip }) {
     if (isVirtualNode(node)) return skip('stands for a service, and has no kubelet');
     const { problem, text } = read(KubeletHealthz, { node: node.metadata.name });
     const message = problem && messages[problem];
-    if (message) report(message, { text: excerpt(text) }, { grace: options.patience });
+    if (message) report(message, { text: excerpt(text) });
   },
 });

@@ -3,7 +3,7 @@ import { Node, Pod } from 'kubefault/resources';
 import { defineCheck, nodePressure } from 'kubefault/sdk';
 
 export default defineCheck({
-  version: 2,
+  version: 3,
   title: 'No Node is short of memory',
   severity: 'medium',
   profile: 'platform',

@@ -1,5 +1,15 @@
 import { type Deployment, Pod, ReplicaSet } from 'kubefault/resources';
-import { condition, excerpt, formatReadiness, isLive, lastWritten, latest, type Reader, toRef } from 'kubefault/sdk';
+import {
+  condition,
+  excerpt,
+  formatReadiness,
+  isLive,
+  isReady,
+  lastWritten,
+  latest,
+  type Reader,
+  toRef,
+} from 'kubefault/sdk';
 
 /** Lines of evidence: the conditions of the rollout, the Pods of each revision, and new Pods that are not Ready. */
 export function linesOfRollout(
@@ -11,7 +21,7 @@ export function linesOfRollout(
     .filter(({ spec, status }) => spec?.replicas || status?.replicas)
     .toSorted((a, b) => revisionOf(b) - revisionOf(a));
   const pods = sets.slice(0, 1).flatMap(set => list(Pod, { namespace, owner: toRef(set) }));
-  const waiting = pods.filter(pod => isLive(pod) && condition(pod, 'Ready')?.status !== 'True');
+  const waiting = pods.filter(pod => isLive(pod) && !isReady(pod));
   return [
     ...['Progressing', 'ReplicaFailure'].flatMap(type => {
       const { status, reason, message = '' } = condition(deployment, type) ?? {};

@@ -1,5 +1,5 @@
 import type { Pod, StatefulSet } from 'kubefault/resources';
-import { condition, isBeingDeleted, isFinished, lastWritten, later, type Ref } from 'kubefault/sdk';
+import { condition, isBeingDeleted, isLive, isReady, lastWritten, later, type Ref } from 'kubefault/sdk';
 
 /** One of the Pods that a StatefulSet wants. */
 interface Ordinal {
@@ -45,7 +45,7 @@ export function blockerOf(
   const isUpdating = type !== 'OnDelete' && (isUnfinished || ordinals.some(({ isOutdated }) => isOutdated));
   const isShort = ordinals.some(({ object }) => !object);
   if (!isUpdating && !isShort) return undefined;
-  const unready = ordinals.filter(({ object }) => !object || !isReady(object));
+  const unready = ordinals.filter(({ object }) => !object || !isLive(object) || !isReady(object));
   const missing = unready.find(({ object }) => !object);
   // An old Pod that is not Ready does not block a Parallel update, because the controller replaces that Pod later.
   const isWaitedFor = ({ object }: Ordinal): boolean => {
@@ -59,9 +59,6 @@ export function blockerOf(
   const isDated = (metadata.managedFields?.length ?? 0) > 0;
   return { pod, since: isDated ? later(lastWritten(metadata, 'spec'), lastWritten(metadata, 'status')) : undefined };
 }
-
-const isReady = (pod: Pod): boolean =>
-  !isBeingDeleted(pod) && !isFinished(pod) && condition(pod, 'Ready')?.status === 'True';
 
 /** If a Pod is being deleted, its deletionTimestamp is the end of the grace period. */
 const unreadySince = (pod: Pod): string | undefined =>

@@ -1,12 +1,11 @@
 import { Node, Pod } from 'kubefault/resources';
-import { defineCheck, isControlPlaneNode, isLive, nameSome, plural, tolerates } from 'kubefault/sdk';
+import { defineCheck, distributionOf, isControlPlaneNode, isLive, nameSome, plural, tolerates } from 'kubefault/sdk';
 
 const key = 'node-role.kubernetes.io/control-plane';
-/** Does the Node run workloads on purpose? k3s, RKE2 and minikube set no taint, and OpenShift labels such Nodes. */
-const isAlsoWorker = ({ metadata: { labels = {} } }: Node, version: string): boolean =>
-  /\+(k3s|rke2)/.test(version) ||
-  Object.hasOwn(labels, 'node-role.kubernetes.io/worker') ||
-  Object.hasOwn(labels, 'minikube.k8s.io/name');
+/** Does the Node run workloads on purpose? OpenShift labels such Nodes as workers. */
+const isAlsoWorker = (node: Node): boolean =>
+  distributionOf(node).schedulesOnControlPlane ??
+  Object.hasOwn(node.metadata.labels ?? {}, 'node-role.kubernetes.io/worker');
 
 export default defineCheck({
   version: 1,
@@ -28,7 +27,7 @@ export default defineCheck({
     if (!isControlPlaneNode(node)) return skip('is no control plane Node');
     if (list(Node).every(isControlPlaneNode)) return skip('belongs to a cluster without workers');
     if (!version) return cannotTell('does not name its version, which tells how it was installed');
-    if (isAlsoWorker(node, version)) return skip('is a worker as well');
+    if (isAlsoWorker(node)) return skip('is a worker as well');
     if ((node.spec?.taints ?? []).some(taint => taint.effect !== 'PreferNoSchedule')) return;
     const taint = { key, effect: 'NoSchedule' };
     const pods = list(Pod, { node: node.metadata.name }).filter(

@@ -4,6 +4,7 @@ import {
   defineCheck,
   excerpt,
   isCordoned,
+  isReady,
   notWaiting,
   plural,
   schedulable,
@@ -47,7 +48,7 @@ export default defineCheck({
         related: ({ derive }) =>
           derive(schedulable)
             .suitableFor(pod)
-            .filter(node => isCordoned(node) || condition(node, 'Ready')?.status !== 'True')
+            .filter(node => isCordoned(node) || !isReady(node))
             .map(toRef),
       },
     );

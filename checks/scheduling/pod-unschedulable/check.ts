@@ -67,7 +67,7 @@ export default defineCheck({
     if (scheduled.status !== 'False') return cannotTell('its condition PodScheduled is neither True nor False');
     const { reason, lastTransitionTime: since } = scheduled;
     if (reason === 'SchedulingGated') {
-      if (since && !older(since, options.gateAge)) return skip('is held back by a scheduling gate');
+      if (since && !older(since, options.gateAge)) return skip('is SchedulingGated');
       const gates = (pod.spec?.schedulingGates ?? []).map(({ name }) => name).join(', ') || 'already taken away';
       return report('gated', { gates, age: formatDuration(options.gateAge) }, { since, grace: options.gateAge });
     }

@@ -1,5 +1,14 @@
 import { type EndpointSlice, Pod, type Service } from 'kubefault/resources';
-import { condition, isLive, lastWritten, later, type Reader, readyEndpoints, selectedPods } from 'kubefault/sdk';
+import {
+  condition,
+  isLive,
+  isReady,
+  lastWritten,
+  later,
+  type Reader,
+  readyEndpoints,
+  selectedPods,
+} from 'kubefault/sdk';
 
 /** A difference between the EndpointSlices of a Service and its Pods. */
 export interface Difference {
@@ -28,7 +37,7 @@ export function missingPods(
     families.length === 0 || families.includes(ip.includes(':') ? 'IPv6' : 'IPv4');
   const listed = new Set(slices.flatMap(({ endpoints = [] }) => endpoints.map(({ targetRef }) => targetRef?.name)));
   return selectedPods(service, reader)
-    .filter(pod => isLive(pod) && condition(pod, 'Ready')?.status === 'True' && !listed.has(pod.metadata.name))
+    .filter(pod => isLive(pod) && isReady(pod) && !listed.has(pod.metadata.name))
     .filter(pod => addressesOf(pod).some(isOfFamily))
     .map(pod => ({
       pod: pod.metadata.name,

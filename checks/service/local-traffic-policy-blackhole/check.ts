@@ -1,9 +1,9 @@
 import { EndpointSlice, Node, Pod, Service } from 'kubefault/resources';
 import {
-  condition,
   defineCheck,
   isControlPlaneNode,
   isLive,
+  isReady,
   isVirtualNode,
   lastWritten,
   latest,
@@ -74,7 +74,7 @@ export default defineCheck({
 /** A fact for `derive`: the names of the Ready Nodes that run workloads. */
 const readyWorkers = ({ list }: Reader<typeof Node>): readonly string[] =>
   list(Node)
-    .filter(node => condition(node, 'Ready')?.status === 'True' && !isControlPlaneNode(node) && !isVirtualNode(node))
+    .filter(node => isReady(node) && !isControlPlaneNode(node) && !isVirtualNode(node))
     .map(({ metadata }) => metadata.name);
 
 /** Pods of a DaemonSet and static Pods run on every Node, and seldom need the Service. */

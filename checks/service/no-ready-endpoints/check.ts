@@ -1,13 +1,13 @@
 import { EndpointSlice, Pod, Service } from 'kubefault/resources';
 import {
-  condition,
   containerStatuses,
   defineCheck,
   formatReadiness,
   formatRef,
   isLive,
+  isReady,
   plural,
-  podMakers,
+  podControllers,
   podsNotRunning,
   podTemplates,
   type Ref,
@@ -28,7 +28,7 @@ export default defineCheck({
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/',
   subject: Service,
   ignores: ['being-deleted'],
-  reads: [EndpointSlice, Pod, ...podMakers, ...referrers],
+  reads: [EndpointSlice, Pod, ...podControllers, ...referrers],
   grace: '2m',
   options: {
     ignoreScaledToZero: {
@@ -73,7 +73,6 @@ export default defineCheck({
     const pods = selectedPods(service, { list });
     const related = Object.keys(selector).length === 0 ? referrersOf(service, { list }) : undefined;
     if (related?.length === 0) return skip('has no selector, and nothing refers to it');
-    const isReady = (pod: Pod): boolean => condition(pod, 'Ready')?.status === 'True';
     const live = pods.filter(isLive);
     // The events of this object say why the Service has no Ready Pod.
     let suspect = toRef(live.find(pod => !isReady(pod)) ?? live[0] ?? service);

@@ -5,7 +5,7 @@ import {
   formatRef,
   isFinished,
   plural,
-  podMakers,
+  podControllers,
   podTemplates,
   selectsTemplate,
   vacancyOf,
@@ -20,7 +20,7 @@ export default defineCheck({
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/',
   subject: Service,
   ignores: ['being-deleted'],
-  reads: [Pod, EndpointSlice, ...podMakers],
+  reads: [Pod, EndpointSlice, ...podControllers],
   grace: '5m',
   since: { written: 'spec' },
   messages: {

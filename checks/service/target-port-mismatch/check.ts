@@ -1,10 +1,10 @@
 import { EndpointSlice, Pod, Service } from 'kubefault/resources';
 import {
-  condition,
   declaredPorts,
   defineCheck,
   deploymentAbove,
   isLive,
+  isReady,
   ownerOf,
   plural,
   readyEndpoints,
@@ -86,10 +86,7 @@ export default defineCheck({
 
 /** Does a Ready Pod of another workload declare no port? It probably serves no requests, and gets a part of them. */
 const isOtherProgram = (pod: Pod, workload: string): boolean =>
-  declaredPorts(pod).length === 0 &&
-  condition(pod, 'Ready')?.status === 'True' &&
-  workloadOf(pod) !== undefined &&
-  workloadOf(pod) !== workload;
+  declaredPorts(pod).length === 0 && isReady(pod) && workloadOf(pod) !== undefined && workloadOf(pod) !== workload;
 
 /** `Deployment cart` for all Pods of a Deployment, of whichever revision. Undefined: the Pod has no controller. */
 function workloadOf(pod: Pod): string | undefined {

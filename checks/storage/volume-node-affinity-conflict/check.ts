@@ -47,7 +47,7 @@ export default defineCheck({
 
   examine(pod, { get, list, report, skip }) {
     if (pod.spec?.nodeName) return skip('is scheduled');
-    if (pod.spec?.schedulingGates?.length) return skip('is held back by a scheduling gate');
+    if (pod.spec?.schedulingGates?.length) return skip('is SchedulingGated');
     const volumes = pinnedVolumes(pod, { get });
     const nodesNear = (affinity: (typeof volumes)[number]['affinity']): readonly Node[] =>
       list(Node).filter(node => matchesNodeSelector(affinity, node));

@@ -2,9 +2,9 @@ import { PodLogSample } from 'kubefault/documents';
 import { Pod, Service } from 'kubefault/resources';
 import {
   complaintsIn,
-  condition,
   defineCheck,
   excerpt,
+  isReady,
   sampledLogs,
   servicesByAddressIn,
   servicesIn,
@@ -51,7 +51,7 @@ export default defineCheck({
   },
 
   examine(pod, { derive, older, read, report, skip }) {
-    if (condition(pod, 'Ready')?.status !== 'True') return skip('is not Ready, and other checks read its log');
+    if (!isReady(pod)) return skip('is not Ready, and other checks read its log');
     for (const log of sampledLogs(pod, { derive, read })) {
       const errors = complaintsIn(log, text => error.test(text), { fewest: 5, older });
       const last = errors.at(-1);

@@ -6,7 +6,7 @@ import {
   crashLoopOf,
   defineCheck,
   describeEnd,
-  lastWords,
+  lastLogLines,
 } from 'kubefault/sdk';
 
 /** Milliseconds. Many programs crash until the database or the Service that they need has started too. */
@@ -75,6 +75,6 @@ export default defineCheck({
   *evidence(pod, reader) {
     yield `on Node ${pod.spec?.nodeName}`;
     yield* containerStatuses(pod).flatMap(describeEnd);
-    yield* lastWords(pod, reader);
+    yield* lastLogLines(pod, reader);
   },
 });

@@ -13,7 +13,7 @@ import {
 } from 'kubefault/sdk';
 
 export default defineCheck({
-  version: 1,
+  version: 2,
   title: 'Every CronJob starts its Jobs when its schedule says so',
   severity: 'medium',
   profile: 'workloads',

@@ -7,6 +7,7 @@ import {
   formatReadiness,
   isInCrashLoop,
   isLive,
+  isReady,
   isVirtualNode,
   later,
   podsNotRunning,
@@ -58,11 +59,7 @@ export default defineCheck({
     // A Pod on a Node that was tainted later does not make up for a missing Pod.
     if (covered.size >= wanted && misplaced === 0) return;
     const missing = list(Node).filter(
-      node =>
-        !covered.has(node.metadata.name) &&
-        condition(node, 'Ready')?.status === 'True' &&
-        !isVirtualNode(node) &&
-        daemonSetSuits(set, node),
+      node => !covered.has(node.metadata.name) && isReady(node) && !isVirtualNode(node) && daemonSetSuits(set, node),
     );
     if (missing.length <= options.maxUnavailable) return;
     const unready = missing.flatMap(node => {

@@ -21,7 +21,7 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'failed',
-        text: 'init container wait, 1 of 1, ended with exit code 1, and what comes after it does not start',
+        text: 'init container wait, 1 of 1, terminated with exit code 1, and what comes after it does not start',
       },
     ],
     'fail-ended': [{ on, message: 'failed' }],

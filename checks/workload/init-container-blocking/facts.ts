@@ -12,7 +12,7 @@ interface BlockingInit {
 
 /**
  * The first init container that is not done. Init containers run in order, so this container blocks the Pod. An
- * ordinary init container is done if it ended with exit code 0. A sidecar is done once it has started. Undefined: all
+ * ordinary init container is done if it terminated with exit code 0. A sidecar is done once it has started. Undefined: all
  * init containers are done. `not-taken-on`: no kubelet has acknowledged the Pod.
  * https://kubernetes.io/docs/concepts/workloads/pods/init-containers/#detailed-behavior
  */

@@ -1,6 +1,6 @@
 import { PodLog } from 'kubefault/documents';
 import { Job, Pod } from 'kubefault/resources';
-import { condition, defineCheck, excerpt, lastWords, ownerOf, toRef } from 'kubefault/sdk';
+import { condition, defineCheck, excerpt, lastLogLines, ownerOf, toRef } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -53,7 +53,7 @@ export default defineCheck({
       .toSorted(
         (a, b) => Date.parse(b.metadata.creationTimestamp ?? '') - Date.parse(a.metadata.creationTimestamp ?? ''),
       );
-    if (newest) yield* lastWords(newest, { read });
+    if (newest) yield* lastLogLines(newest, { read });
   },
 });
 

@@ -5,7 +5,7 @@ import { hasKnownState, memoryLimitOf, oomKillOf, refusalOf, refusalOfSandbox } 
 
 export default defineCheck({
   version: 2,
-  title: 'No container was killed for its use of memory',
+  title: 'No container was OOMKilled',
   severity: 'medium',
   profile: 'workloads',
   reference:
@@ -14,29 +14,29 @@ export default defineCheck({
   ignores: ['being-deleted'],
   documents: [EventsOf],
   options: {
-    window: { description: 'An older kill does not count', type: 'string', format: 'duration', default: '24h' },
+    window: { description: 'An older OOM kill does not count', type: 'string', format: 'duration', default: '24h' },
   },
   messages: {
-    killed: 'container {container} was killed at {at} for its use of memory, and {limit}',
+    killed: 'container {container} was OOMKilled at {at}, and {limit}',
     killedAgain: {
-      text: 'container {container} was killed at {at} for its use of memory, not for the first time, and {limit}',
+      text: 'container {container} was OOMKilled again at {at}, and {limit}',
       severity: 'high',
     },
     down: {
-      text: 'container {container} was killed at {at} for its use of memory and does not run, and {limit}',
+      text: 'container {container} was OOMKilled at {at} and is not running, and {limit}',
       severity: 'high',
     },
     podFailed: {
-      text: 'container {container} was killed at {at} for its use of memory, so its Pod failed, and {limit}',
+      text: 'container {container} was OOMKilled at {at}, so its Pod failed, and {limit}',
       repair:
         'Raise the memory limit of container {container} in the manifest. If the work is still wanted, create the Job or the Pod again.',
     },
     refused: {
-      text: 'container {container} was killed for its use of memory before it could start, and {limit}',
+      text: 'container {container} was OOMKilled before it could start, and {limit}',
       severity: 'high',
     },
     sandboxRefused: {
-      text: 'was killed for its use of memory before any container could start: its memory limits are too low',
+      text: 'was OOMKilled before any container could start: its memory limits are too low',
       severity: 'high',
       repair: 'kubectl set resources {object} --requests=memory=VALUE --limits=memory=VALUE',
     },
@@ -60,7 +60,7 @@ export default defineCheck({
         report(message, data, { key: container, since: found.at, recurs: true });
         isKilled = true;
       } else if (phase === 'Failed' ? !hasKnownState(status) : kill === 'unknown')
-        cannotTell('how a container ended is not recorded');
+        cannotTell('the termination reason of a container is not reported');
     }
     if (phase === 'Failed') return isKilled ? undefined : skip('has failed for another reason');
     if (containersWithoutState(pod).length > 0) return cannotTell('the state of a container is not reported');

@@ -11,6 +11,8 @@ export default defineContract(check, {
     'pass-shorter-window',
     'pass-restarted-long-ago',
     'pass-crashed',
+    'pass-started-after-refusal',
+    'pass-other-start-error',
     'pass-creating',
     'pass-sandbox-without-network',
   ],
@@ -19,14 +21,26 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'killed',
-        text: 'container cart was killed at 2026-01-01T11:30:00Z for its use of memory, and its memory limit is 256Mi',
+        text: 'container cart was OOMKilled at 2026-01-01T11:30:00Z, and its memory limit is 256Mi',
+        evidence: [
+          'on Node worker-1',
+          'container cart terminated at 2026-01-01T11:30:00Z with exit code 137; OOMKilled; SIGKILL: an OOM kill, a failed liveness probe, or killed by hand',
+          'memory request 128Mi, 1 restart',
+        ],
       },
     ],
     'fail-crash-loop': [
       {
         on,
         message: 'down',
-        text: 'container cart was killed at 2026-01-01T11:30:00Z for its use of memory and does not run, and its memory limit is 256Mi',
+        text: 'container cart was OOMKilled at 2026-01-01T11:30:00Z and is not running, and its memory limit is 256Mi',
+      },
+    ],
+    'fail-within-window': [
+      {
+        on,
+        message: 'killed',
+        text: 'container cart was OOMKilled at 2025-12-31T12:01:00Z, and its memory limit is 256Mi',
       },
     ],
     'fail-just-killed': [{ on, message: 'down' }],
@@ -34,7 +48,7 @@ export default defineContract(check, {
       {
         on,
         message: 'killedAgain',
-        text: 'container cart was killed at 2026-01-01T11:50:00Z for its use of memory, not for the first time, and its memory limit is 256Mi',
+        text: 'container cart was OOMKilled again at 2026-01-01T11:50:00Z, and its memory limit is 256Mi',
       },
     ],
     'fail-child-process-killed': [{ on, message: 'killed' }],
@@ -42,14 +56,14 @@ export default defineContract(check, {
       {
         on,
         message: 'killed',
-        text: 'container cart was killed at 2026-01-01T11:30:00Z for its use of memory, and it has no memory limit: its Node had no memory left',
+        text: 'container cart was OOMKilled at 2026-01-01T11:30:00Z, and it has no memory limit: its Node had no memory left',
       },
     ],
     'fail-limit-of-pod': [
       {
         on,
         message: 'killed',
-        text: 'container cart was killed at 2026-01-01T11:30:00Z for its use of memory, and the memory limit of its Pod is 1Gi',
+        text: 'container cart was OOMKilled at 2026-01-01T11:30:00Z, and the memory limit of its Pod is 1Gi',
       },
     ],
     'fail-init-container-retried': [{ on, message: 'killed' }],
@@ -59,7 +73,7 @@ export default defineContract(check, {
       {
         on: 'Job shop/cart-import',
         message: 'podFailed',
-        text: 'container cart was killed at 2026-01-01T11:30:00Z for its use of memory, so its Pod failed, and its memory limit is 256Mi',
+        text: 'container cart was OOMKilled at 2026-01-01T11:30:00Z, so its Pod failed, and its memory limit is 256Mi',
       },
     ],
     'fail-failed-pod-refused': [{ on, message: 'podFailed' }],
@@ -67,7 +81,7 @@ export default defineContract(check, {
       {
         on,
         message: 'refused',
-        text: 'container cart was killed for its use of memory before it could start, and its memory limit is 4Mi',
+        text: 'container cart was OOMKilled before it could start, and its memory limit is 4Mi',
       },
     ],
     'fail-start-being-refused': [{ on, message: 'refused' }],
@@ -77,6 +91,7 @@ export default defineContract(check, {
   notApplicable: ['na-deleted', 'na-failed-otherwise', 'na-failed-days-ago', 'na-succeeded'],
   inconclusive: [
     'inconclusive-end-not-recorded',
+    'inconclusive-failed-without-state',
     'inconclusive-end-without-reason',
     'inconclusive-no-status-of-container',
     'inconclusive-events-not-recorded',

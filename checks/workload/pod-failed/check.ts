@@ -1,6 +1,6 @@
 import { PodLog } from 'kubefault/documents';
 import { Pod } from 'kubefault/resources';
-import { containerStatuses, defineCheck, describeEnd, excerpt, lastWords, latest, ownerOf } from 'kubefault/sdk';
+import { containerStatuses, defineCheck, describeEnd, excerpt, lastLogLines, latest, ownerOf } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -21,7 +21,7 @@ export default defineCheck({
   },
   messages: {
     crashed: {
-      text: 'has failed, because container {container} ended with exit code {exitCode}',
+      text: 'has failed, because container {container} terminated with exit code {exitCode}',
       repair: 'kubectl logs {object} -c {container}  # correct what the log names, then create the Pod again',
     },
     ended: {
@@ -56,6 +56,6 @@ export default defineCheck({
 
   *evidence(pod, { read }) {
     yield* containerStatuses(pod).flatMap(describeEnd);
-    yield* lastWords(pod, { read });
+    yield* lastLogLines(pod, { read });
   },
 });

@@ -7,7 +7,7 @@ export default defineContract(check, {
   pass: ['pass-succeeded', 'pass-failed-long-ago'],
   fail: {
     'fail-exit-code': [
-      { on, message: 'crashed', text: 'has failed, because container migrate ended with exit code 3' },
+      { on, message: 'crashed', text: 'has failed, because container migrate terminated with exit code 3' },
     ],
     'fail-refused-by-kubelet': [
       {

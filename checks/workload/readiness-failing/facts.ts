@@ -9,6 +9,7 @@ import {
   excerpt,
   formatProbe,
   isLive,
+  isReady,
   later,
   matches,
   ownerOf,
@@ -32,7 +33,7 @@ export function hasReadySibling(
   const owners = top ? list(ReplicaSet, { namespace, owner: top }).map(toRef) : [owner];
   return owners
     .flatMap(owner => list(Pod, { namespace, owner }))
-    .some(other => other.metadata.name !== name && isLive(other) && condition(other, 'Ready')?.status === 'True');
+    .some(other => other.metadata.name !== name && isLive(other) && isReady(other));
 }
 
 /** A container and its status. If the Pod does not report the container, the status is undefined. */

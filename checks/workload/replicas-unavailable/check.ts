@@ -1,5 +1,5 @@
 import { Deployment, Pod, ReplicaSet, ReplicationController, StatefulSet } from 'kubefault/resources';
-import { condition, defineCheck, livePodsOf, ownerOf, podsNotRunning, toRef } from 'kubefault/sdk';
+import { defineCheck, isReady, livePodsOf, ownerOf, podsNotRunning, toRef } from 'kubefault/sdk';
 import { isBelowMinimum, isCrashLooping, isRollingUpdate, linesOfReplicas, unavailableSince } from './facts.ts';
 
 const grace = 300_000;
@@ -73,4 +73,4 @@ export default defineCheck({
   evidence: linesOfReplicas,
 });
 
-const isUnready = (pod: Pod): boolean => condition(pod, 'Ready')?.status !== 'True';
+const isUnready = (pod: Pod): boolean => !isReady(pod);

@@ -6,6 +6,7 @@ import {
   excerpt,
   formatReadiness,
   isInCrashLoop,
+  isReady,
   latest,
   livePodsOf,
   mayBeUnavailable,
@@ -61,7 +62,7 @@ export function* linesOfReplicas(
   yield `wanted ${workload.spec?.replicas ?? 1}, created ${replicas}, ready ${readyReplicas}, available ${availableReplicas}`;
   const failure = workload.kind === 'StatefulSet' ? undefined : condition(workload as ReplicaSet, 'ReplicaFailure');
   if (failure?.status === 'True') yield `${failure.reason}: ${excerpt(failure.message ?? '')}`;
-  const missing = livePodsOf(workload, reader).filter(pod => condition(pod, 'Ready')?.status !== 'True');
+  const missing = livePodsOf(workload, reader).filter(pod => !isReady(pod));
   for (const pod of missing.slice(0, mostPods)) {
     const waiting = containerStatuses(pod).flatMap(({ state }) => state?.waiting?.reason ?? []);
     yield [formatReadiness(pod), ...new Set(waiting)].join(', ');
@@ -78,7 +79,7 @@ export function unavailableSince(workload: ReplicaWorkload, pods: readonly Pod[]
   if (workload.kind === 'Deployment' && isBelowMinimum(workload))
     return condition(workload, 'Available')?.lastTransitionTime;
   const lost = pods
-    .filter(pod => condition(pod, 'Ready')?.status !== 'True')
+    .filter(pod => !isReady(pod))
     // A Pod without the condition has never been Ready.
     .map(({ metadata, ...pod }) => condition(pod, 'Ready')?.lastTransitionTime ?? metadata.creationTimestamp)
     .toSorted((a = '', b = '') => Date.parse(a) - Date.parse(b));

@@ -3,7 +3,7 @@ import { condition, containerStatuses, defineCheck, formatTaint, isFinished, own
 
 export default defineCheck({
   version: 1,
-  title: 'Every Pod that is being deleted is gone when its grace period is over',
+  title: 'No Pod is stuck in Terminating',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination',
@@ -12,11 +12,11 @@ export default defineCheck({
   grace: '2m',
   messages: {
     notGivenUp: {
-      text: 'should have been gone at {time}, and {node} has not given it up',
+      text: 'is stuck in Terminating since {time}: {node} has not completed the deletion',
       repair: 'systemctl restart kubelet  # on Node {host}',
     },
     heldByFinalizers: {
-      text: 'should have been gone at {time}, and is held by {finalizers}',
+      text: 'is stuck in Terminating since {time}, blocked by {finalizers}',
       repair: 'Start the controller that removes {names} from the Pod.',
     },
   },
@@ -52,16 +52,16 @@ export default defineCheck({
   *evidence(pod, { get }) {
     const { nodeName: name, volumes = [] } = pod.spec ?? {};
     const { finalizers = [] } = pod.metadata;
-    yield `belongs to ${ownerOf(pod)?.kind ?? 'nobody'}, phase ${pod.status?.phase ?? '(unknown)'}`;
+    yield `owner: ${ownerOf(pod)?.kind ?? 'none'}, phase: ${pod.status?.phase ?? '(unknown)'}`;
     if (finalizers.length > 0) yield `finalizers: ${finalizers.join(', ')}`;
     const running = containerStatuses(pod).filter(({ state }) => state?.running);
     if (running.length > 0) yield `still reported as running: ${running.map(({ name }) => name).join(', ')}`;
     const claims = volumes.flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? []);
-    if (claims.length > 0) yield `holds the volumes of ${claims.join(', ')}`;
+    if (claims.length > 0) yield `PersistentVolumeClaims in use: ${claims.join(', ')}`;
     if (!name) return;
     const node = get(Node, { name });
-    if (!node) yield `there is no Node ${name}`;
-    else yield `Node ${name} is Ready ${condition(node, 'Ready')?.status ?? 'unknown'}, taints: ${taintsOf(node)}`;
+    if (!node) yield `Node ${name} does not exist`;
+    else yield `Node ${name}: Ready=${condition(node, 'Ready')?.status ?? 'unknown'}, taints: ${taintsOf(node)}`;
   },
 });
 

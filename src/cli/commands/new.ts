@@ -34,8 +34,9 @@ export function define(command: Command): void {
       for (const name of await readdir(target))
         if (/\.(ts|md)$/.test(name)) await edit(join(target, name), text => text.replaceAll('_template', id));
 
-      const list = join(dir, id, '../pending.json');
-      const pending = existsSync(list) ? await removePending(list, id) : undefined;
+      // A plugin can have a list for each layer.
+      const list = [join(dir, id, '../pending.json'), join(dir, 'pending.json')].find(existsSync);
+      const pending = list ? await removePending(list, id) : undefined;
       if (pending) {
         await edit(join(target, 'check.ts'), text => withTitleAndCauses(text, pending));
         await edit(join(target, 'README.md'), text =>

@@ -7,7 +7,7 @@ import { failure, KubefaultError, reasonOf } from '../../errors.ts';
 import { sizeProblem, unpack } from '../../files/unpack.ts';
 import { groupBy } from '../../group-by.ts';
 import { readTar, type Sink } from '../tar.ts';
-import { listZip, readZipEntry, type ZipEntry } from '../zip.ts';
+import { readZip } from '../zip.ts';
 
 /** The files of a recording: a directory, an archive or a single file. Archives are never unpacked to disk. */
 export interface RecordingFiles {
@@ -138,9 +138,14 @@ async function openTar(path: string, marker: string | undefined): Promise<Record
 
 async function openZip(path: string): Promise<RecordingFiles> {
   const { size, mtimeMs } = await stat(path);
-  const entries = new Map<string, ZipEntry>();
-  for (const entry of await listZip(path)) entries.set(normalizedName(path, entry.name, entries), entry);
-  const unpackedSize = [...entries.values()].reduce((sum, entry) => sum + entry.size, 0);
+  const entries = new Map<string, string>();
+  let unpackedSize = 0;
+  await readZip(path, (name, size) => {
+    entries.set(normalizedName(path, name, entries), name);
+    unpackedSize += size;
+    return undefined;
+  });
+  const namesByEntry = new Map([...entries].map(([name, entry]) => [entry, name]));
   const reason = entries.size === 0 ? 'there is no file in it' : sizeProblem(unpackedSize, size);
   if (reason) throw failure('ERR_SNAPSHOT', { path, reason });
   return {
@@ -150,14 +155,12 @@ async function openZip(path: string): Promise<RecordingFiles> {
     pathOf: name => join(path, name),
     read: async open => {
       let isRead = false;
-      for (const [name, entry] of entries) {
+      await readZip(path, entry => {
+        const name = namesByEntry.get(entry) ?? entry;
         const sink = isDesktopFile(name) ? undefined : open(name);
-        if (!sink) continue;
-        await readZipEntry(path, entry, sink).catch((error: unknown) => {
-          throw refusal(path, error);
-        });
-        isRead = true;
-      }
+        isRead ||= sink !== undefined;
+        return sink;
+      });
       // The times of the files in a .zip have no time zone. The time of the .zip itself is used.
       return isRead ? mtimeMs : 0;
     },
