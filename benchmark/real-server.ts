@@ -1,6 +1,6 @@
 import { messageOf } from '../src/decoding/protobuf-schema.ts';
+import { startApiServer } from '../test/e2e/api-server.ts';
 import type { KubernetesObject } from '../test/healthy/kubernetes-object.ts';
-import { startApiServer } from '../test/live/api-server.ts';
 import { clusterOf } from './cluster/cluster.ts';
 import { recordedAt } from './cluster/time.ts';
 import { ProtobufWriter } from './protobuf-writer.ts';

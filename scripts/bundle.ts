@@ -10,7 +10,7 @@ import { copyKubernetesTypes } from './kubernetes-types.ts';
 
 const whole = [
   // Hundreds of modules, one a type of the API, of which a kubeconfig needs none.
-  { file: 'src/sources/client-node.js', external: [] },
+  { file: 'src/sources/live/client-node.js', external: [] },
   // What checks share with the runner and with plugins must exist once.
   { file: 'checks/index.js', external: [/^kubefault\//, /^\.\.\/src\//] },
 ];

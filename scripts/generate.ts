@@ -145,7 +145,8 @@ await put(
 
 const locks = await readLocks(builtinChecks);
 const complaints: string[] = [];
-for await (const { id, lock } of loadContracts(builtinChecks, undefined, compiledChecks)) {
+// The tests of the contracts compare the locks, because they load the fixtures anyway.
+for await (const { id, lock } of loadContracts(builtinChecks, () => !checkOnly, compiledChecks)) {
   const changed = changedVerdicts(id, locks[id], lock);
   if (changed.length === 0) await put(lockPath(builtinChecks, id), printLock(lock));
   complaints.push(...changed);

@@ -39,7 +39,7 @@ const layers: readonly { readonly folder: string; readonly packages: readonly st
   },
   {
     folder: 'sdk',
-    packages: ['node:crypto', 'node:net', 'type:@kubernetes/client-node', 'yaml'],
+    packages: ['croner', 'node:crypto', 'node:net', 'type:@kubernetes/client-node', 'yaml'],
     holds: 'all that a check can reach: without files, network, clock or randomness',
   },
   {
@@ -64,7 +64,18 @@ const layers: readonly { readonly folder: string; readonly packages: readonly st
   },
   {
     folder: 'files',
-    packages: ['ajv/dist/2020.js', 'js-yaml', 'node:buffer', 'node:fs', 'node:zlib', 'yaml'],
+    packages: [
+      'ajv/dist/2020.js',
+      'js-yaml',
+      'node:buffer',
+      'node:crypto',
+      'node:fs',
+      'node:fs/promises',
+      'node:path',
+      'node:stream/promises',
+      'node:zlib',
+      'yaml',
+    ],
     holds: 'bytes in, documents out, whatever they are for',
   },
   {
@@ -112,6 +123,7 @@ const layers: readonly { readonly folder: string; readonly packages: readonly st
       'type:node:https',
       'undici',
       'yaml',
+      'yauzl',
     ],
     holds: 'clusters, recordings and fixtures as evidence',
   },
@@ -134,6 +146,7 @@ const layers: readonly { readonly folder: string; readonly packages: readonly st
     folder: 'scenarios',
     packages: [
       'node:child_process',
+      'node:crypto',
       'node:fs',
       'node:fs/promises',
       'node:path',
@@ -251,6 +264,21 @@ t.test('a type has no name that another file exports', async t => {
       t.equal(places.length, 1, `${name}: ${places.map(({ file }) => file).join(', ')}`);
 });
 
+t.test('src has no circle of imports, also not of types', async t => {
+  const imports = groupBy((await Promise.all((await files('src')).map(importsOf))).flat(), ({ file }) => file);
+  const done = new Set<string>();
+  const circles: string[] = [];
+  const visit = (file: string, path: readonly string[]): void => {
+    if (path.includes(file)) circles.push([...path.slice(path.indexOf(file)), file].join(' → '));
+    if (done.has(file)) return;
+    done.add(file);
+    for (const { to } of imports.get(file) ?? []) visit(join('src', to), [...path, file]);
+  };
+  for (const file of imports.keys()) visit(file, []);
+  t.ok(done.has('src/runner/examiner.ts'), 'imports are followed');
+  t.same(circles, []);
+});
+
 t.test('nobody imports the command line', async t => {
   const imports = (await Promise.all([...(await files('src')), ...(await files('checks'))].map(importsOf))).flat();
   t.same(
@@ -309,7 +337,7 @@ t.test('the client library is loaded for a live cluster only, and next to nothin
     await visit(entry);
     return seen;
   };
-  const judging = await reached('src/cli/commands/run.ts', ['src/sources/live.ts', 'src/index.ts']);
+  const judging = await reached('src/cli/commands/run.ts', ['src/sources/live/live.ts', 'src/index.ts']);
   t.ok(judging.has('src/runner/examiner.ts') && judging.has('yaml'), 'imports are followed');
   t.notOk(judging.has('@kubernetes/client-node') || judging.has('undici'));
   t.ok((await reached('src/cli/commands/run.ts')).has('@kubernetes/client-node'), 'by live.ts');

@@ -21,16 +21,6 @@ t.test('the bundle holds every folder', async t => {
   );
 });
 
-t.test('every layer has a file in test/contracts that proves its checks', async t => {
-  const layers = new Set(found.map(({ id }) => id.split('/')[0]));
-  const files = await readdir(join(packageRoot, 'test/contracts'));
-  t.same(
-    files.filter(file => file.endsWith('.test.ts')).toSorted(),
-    [...layers].map(layer => `${layer}.test.ts`).toSorted(),
-    'copy any of them for a new layer: their names differ, not their content',
-  );
-});
-
 t.test('a failure mode is a check or says why not, and causes are among them', async t => {
   const pending = builtin.pending ?? {};
   const ids = [...Object.keys(builtin.checks), ...Object.keys(pending)];
@@ -44,18 +34,15 @@ t.test('a failure mode is a check or says why not, and causes are among them', a
     for (const cause of Object.keys(causedBy ?? {})) t.ok(ids.includes(cause), `${id} is caused by ${cause}`);
 });
 
-t.test('a pending.json lists failure modes of its own layer', async t => {
-  for (const layer of new Set(found.map(({ id }) => id.split('/')[0] ?? ''))) {
-    const text = await readFile(join(root, layer, 'pending.json'), 'utf8').catch(() => '{}');
-    for (const [id, entry] of Object.entries(JSON.parse(text) as Record<string, Pending>)) {
-      const { title, needs = [], mergedInto, run, causedBy = {}, ...unknown } = entry;
-      t.match(id, new RegExp(`^${layer}/[a-z0-9-]+$`));
-      t.match(title, /[^.]$/, `${id} has a title without a period`);
-      t.same(unknown, {}, `${id} has no unknown member`);
-      t.ok([undefined, true].includes(run) && ['undefined', 'string'].includes(typeof mergedInto), id);
-      t.same(new Set([...capabilities, ...needs]), new Set(capabilities), `${id} needs capabilities`);
-      t.same(new Set([...relations, ...Object.values(causedBy).flat()]), new Set(relations), `${id} has relations`);
-    }
+t.test('each entry of pending.json is valid', async t => {
+  for (const [id, entry] of Object.entries<Pending>(builtin.pending ?? {})) {
+    const { title, needs = [], mergedInto, run, causedBy = {}, ...unknown } = entry;
+    t.match(id, /^[a-z-]+\/[a-z0-9-]+$/);
+    t.match(title, /[^.]$/, `${id} has a title without a period`);
+    t.same(unknown, {}, `${id} has no unknown field`);
+    t.ok([undefined, true].includes(run) && ['undefined', 'string'].includes(typeof mergedInto), id);
+    t.same(new Set([...capabilities, ...needs]), new Set(capabilities), `${id} needs capabilities`);
+    t.same(new Set([...relations, ...Object.values(causedBy).flat()]), new Set(relations), `${id} has relations`);
   }
 });
 

@@ -3,7 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import t from 'tap';
 import { packageRoot } from '../src/package-root.ts';
-import { runKubefault } from './live/run-kubefault.ts';
+import { runKubefault } from './run-kubefault.ts';
 
 const docs = (await readdir(join(packageRoot, 'docs'))).map(name => `docs/${name}`);
 const pages = ['README.md', 'CONTRIBUTING.md', 'pipelines/README.md', 'benchmark/README.md', ...docs];

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { packageRoot } from '../src/package-root.ts';
-import { runKubefault } from './live/run-kubefault.ts';
+import { runKubefault } from './run-kubefault.ts';
 
 t.test('the README shows what the example prints', async t => {
   const [readme, manifest] = await Promise.all(

@@ -14,10 +14,8 @@ t.test('the compiler refuses what a check must not do, and nothing else', async 
   });
   t.ok(expected.length > 10, 'the file holds cases');
   const tsc = join(packageRoot, 'node_modules/typescript/bin/tsc');
-  // A plain environment: the test runner hooks into every Node.js process that it knows of, and this one starts another.
-  const plain = ['-i', `PATH=${process.env['PATH']}`, process.execPath];
-  const args = [...plain, tsc, '-p', join(packageRoot, 'test/types'), '--pretty', 'false'];
-  const { stdout } = await promisify(execFile)('env', args).catch((error: { stdout: string }) => error);
+  const args = [tsc, '-p', join(packageRoot, 'test/types'), '--pretty', 'false'];
+  const { stdout } = await promisify(execFile)(process.execPath, args).catch((error: { stdout: string }) => error);
   const found = [...stdout.matchAll(/^[^\s(].*check\.ts\((\d+),\d+\): error (TS\d+)/gm)].map(
     ([, line, code]) => `${line} ${code}`,
   );

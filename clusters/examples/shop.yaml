@@ -19,7 +19,7 @@ spec:
     spec:
       containers:
         - name: web
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'mkdir -p /www && echo shop > /www/index.html && exec httpd -f -p 8080 -h /www']
           ports: [{ name: http, containerPort: 8080 }]
@@ -43,7 +43,7 @@ spec:
     spec:
       containers:
         - name: cart
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'mkdir -p /www && echo "$GREETING" > /www/index.html && exec httpd -f -p 9090 -h /www']
           env:
@@ -67,4 +67,4 @@ spec:
     spec:
       restartPolicy: Never
       containers:
-        - { name: migrate, image: lab/box:1, imagePullPolicy: IfNotPresent, command: ['true'] }
+        - { name: migrate, image: busybox:1.35.0, imagePullPolicy: IfNotPresent, command: ['true'] }

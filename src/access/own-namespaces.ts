@@ -1,4 +1,4 @@
-import { type OwnNamespace, ownNamespaces } from '../documents/own-namespaces.ts';
+import { type OwnNamespace, ownNamespaces } from '../documents/permission.ts';
 import type { Access } from './permissions.ts';
 
 export interface NamespaceManifest {

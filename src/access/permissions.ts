@@ -1,4 +1,4 @@
-import type { Permission } from '../documents/document.ts';
+import type { Permission } from '../documents/permission.ts';
 import { groupBy } from '../group-by.ts';
 import { Cluster } from '../resources/cluster.ts';
 import { groupOf } from '../resources/resource.ts';

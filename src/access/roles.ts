@@ -1,5 +1,5 @@
 import { stringify } from 'yaml';
-import { isPath } from '../documents/document.ts';
+import { isPath } from '../documents/permission.ts';
 import { groupBy } from '../group-by.ts';
 import type { Access } from './permissions.ts';
 

@@ -4,7 +4,7 @@ import { type AccessAnswer, type AnsweredAccess, preflight, type UncertainCheck 
 import { type RoleBindingManifest, type RoleManifest, roleBindings, roles } from '../access/roles.ts';
 import type { Threshold } from '../results/severity.ts';
 import type { Plan } from '../runner/plan.ts';
-import type { AccessReview, Identity } from '../sources/access-review.ts';
+import type { AccessReview, Identity } from '../sources/live/access-review.ts';
 import { formatDuration } from '../text/duration.ts';
 
 /** The answer of `kubefault doctor`. `-o json` prints this object, so that its members are a public format. */

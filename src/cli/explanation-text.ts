@@ -6,7 +6,7 @@ import { kindOf } from '../resources/resource.ts';
 import { formatRef } from '../resources/to-ref.ts';
 import type { Where } from '../resources/where.ts';
 import type { ObjectFinding } from '../runner/examination.ts';
-import type { Terms } from '../runner/examiner.ts';
+import type { ExamineOptions } from '../runner/examine-options.ts';
 import { configuredGrace } from '../runner/parse-options.ts';
 import type { Registered } from '../runner/registry.ts';
 import { nameInRepair, repairedObject } from '../runner/repair.ts';
@@ -19,7 +19,7 @@ import type { Bundle } from './load-bundle.ts';
 /** Prints what a check read about one object, which grace and options applied, and what the check reported. */
 export function explanationText(
   { id, check }: Registered,
-  { options, grace }: Pick<Terms, 'options' | 'grace'>,
+  { options, grace }: Pick<ExamineOptions, 'options' | 'grace'>,
   { subject, steps, examination }: Traced,
 ): string {
   const graceOfCheck = configuredGrace(check, options) ?? parseDuration(check.grace ?? '0s') ?? 0;

@@ -92,7 +92,7 @@ async function checks(): Promise<readonly string[]> {
 /** The names of the contexts in the kubeconfig. Empty if the kubeconfig cannot be read. */
 async function contexts(): Promise<readonly string[]> {
   try {
-    const { readKubeconfig } = await import('../sources/kubeconfig.ts');
+    const { readKubeconfig } = await import('../sources/live/kubeconfig.ts');
     return [...readKubeconfig({}).contexts.keys()];
   } catch {
     return [];

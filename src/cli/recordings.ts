@@ -15,7 +15,7 @@ import { version } from '../version.ts';
  * @throws KubefaultError if the recording cannot be read completely.
  */
 export async function openRecording(path: string, capturedAt?: string): Promise<Source> {
-  const { openSnapshot } = await import('../sources/snapshot.ts');
+  const { openSnapshot } = await import('../sources/recording/snapshot.ts');
   if (path !== '-') return await openSnapshot({ path, capturedAt });
   // A recording is read several times, so standard input becomes a file.
   const folder = await mkdtemp(join(tmpdir(), 'kubefault-'));
@@ -52,7 +52,7 @@ interface FinishedRun {
  * @throws KubefaultError if the file cannot be written.
  */
 export async function writeRecording(path: string, { evidence, planned, source }: FinishedRun): Promise<void> {
-  const { writeKubefaultRecording } = await import('../sources/kubefault-recording-writer.ts');
+  const { writeKubefaultRecording } = await import('../sources/recording/kubefault-recording-writer.ts');
   await completeForRecording(evidence, planned);
   await writeKubefaultRecording(path, {
     version,

@@ -1,7 +1,7 @@
 import { type Command, InvalidArgumentError, type Option } from 'commander';
 import { type Config, defaults } from '../config/config.ts';
 import type { Source } from '../evidence/source.ts';
-import type { LiveOptions } from '../sources/live.ts';
+import type { LiveOptions } from '../sources/live/live.ts';
 import { version } from '../version.ts';
 import { clusterOption, commaSeparated, durationOf, envOption, parseCount } from './options.ts';
 import { allowedOf, type SelectionFlags } from './selection-options.ts';
@@ -99,6 +99,6 @@ export const liveOptions = (flags: TargetFlags, config: Config, command: string,
  * @throws KubefaultError if the cluster cannot be reached.
  */
 export async function openCluster(options: LiveOptions): Promise<Source> {
-  const { openLive } = await import('../sources/live.ts');
+  const { openLive } = await import('../sources/live/live.ts');
   return await openLive(options);
 }

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { failure, KubefaultError, reasonOf } from '../errors.ts';
 import { BrokenFile } from '../files/broken-file.ts';
 import { readText } from '../files/unpack.ts';
-import { writeAtomically } from '../sources/write-atomically.ts';
+import { writeAtomically } from '../files/write-atomically.ts';
 
 /**
  * Reads a text file that the user names, in any encoding that a shell writes. `-` is standard input.

@@ -1,6 +1,6 @@
 import { fetch, ProxyAgent } from 'undici';
 import { failure, reasonOf } from '../errors.ts';
-import { proxyOfEnvironment } from '../sources/proxy-of-environment.ts';
+import { proxyOfEnvironment } from '../sources/live/proxy-of-environment.ts';
 
 /** Milliseconds. */
 const timeout = 30_000;

@@ -1,6 +1,6 @@
 import type { Capability } from '../resources/capability.ts';
-import type { ProbeTask } from './network-probes.ts';
-import type { OwnNamespace } from './own-namespaces.ts';
+import type { Permission } from './permission.ts';
+import type { ProbeTask } from './probe-task.ts';
 
 /** The answer of a server, a recording or a fixture. Nulls and secrets are already removed. */
 export interface Answer {
@@ -20,26 +20,6 @@ export interface Answer {
   /** True if the recording hides values. Text that matches `hidden` then replaces a value. */
   readonly hides?: boolean;
 }
-
-/** A permission that a role must grant to read a document. */
-export interface Permission {
-  /** The API group. The core group is `''`. */
-  readonly group: string;
-  /** The plural of the resource, with the subresource: `pods/log`. Or a path of the API server: `/metrics`. */
-  readonly resource: string;
-  readonly verb: 'get' | 'list' | 'create';
-  /** A second verb on the same resource. Kubernetes v1.35 asks for two verbs before it runs a command. */
-  readonly secondVerb?: 'create' | 'delete';
-  /** True if the objects have no namespace. Only a ClusterRole can then grant the permission. */
-  readonly clusterScoped?: true;
-  /** The only namespace in which the permission is needed. Undefined: all namespaces. */
-  readonly onlyIn?: 'kube-system' | OwnNamespace;
-  /** The permission is needed only if the run has this capability. */
-  readonly ifAllowed?: Capability;
-}
-
-/** Is this a path of the API server, such as `/metrics`, and no resource? */
-export const isPath = (resource: string): boolean => resource.startsWith('/');
 
 /** A shell script that runs on the machine of a Node. The script must only read, and must not print secrets. */
 export interface NodeCommand {

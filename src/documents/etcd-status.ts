@@ -1,6 +1,7 @@
 import { Malformed } from '../resources/malformed.ts';
 import type { Wire } from '../resources/wire.ts';
-import { defineDocument, type Permission } from './document.ts';
+import { defineDocument } from './document.ts';
+import type { Permission } from './permission.ts';
 
 /** A static Pod of etcd, and the files with which a client may use etcd. The flags of etcd name them. */
 export interface EtcdKey {

@@ -1,4 +1,4 @@
-import type { Permission } from './document.ts';
+import type { Permission } from './permission.ts';
 import { wellFormed } from './well-formed.ts';
 
 /** The key of documents that come from a kubelet. */

@@ -1,6 +1,6 @@
 import { Malformed } from '../resources/malformed.ts';
-import type { Permission } from './document.ts';
-import { podPermissions } from './own-namespaces.ts';
+import type { Permission } from './permission.ts';
+import { podPermissions } from './permission.ts';
 
 /** The permissions for Pods that read the machines of Nodes. They are needed only if the user allows such Pods. */
 export const machinePods: readonly Permission[] = podPermissions('kubefault-node-access').map(permission => ({

@@ -30,7 +30,7 @@ export interface PodLog {
 }
 
 /** The highest number of lines that are read from the end of one log. A program says at its end why it ended. */
-const mostLines = 2_000;
+const maxLines = 2_000;
 
 /**
  * The log of a container. Undefined: the server says that there is no log, because the container has not started or was
@@ -44,7 +44,7 @@ export const PodLog = defineDocument<PodLogKey, PodLog | undefined>()({
   permission: { group: '', resource: 'pods/log', verb: 'get' },
   budget: 200,
   name: nameOfLog,
-  request: key => requestOf(key, { tailLines: String(mostLines) }),
+  request: key => requestOf(key, { tailLines: String(maxLines) }),
   // The kubelet uses these messages if there is no log (pkg/kubelet/kubelet_pods.go, validateContainerLogStatus).
   answers: ({ status, text }) =>
     status === 400 &&
@@ -54,16 +54,16 @@ export const PodLog = defineDocument<PodLogKey, PodLog | undefined>()({
   decode: ({ status, text, cut, untimed, hides }, unseen) => {
     if (status !== 200) return undefined;
     const rows = rowsOf(text);
-    const tail = rows.slice(-mostLines).map(row => {
+    const tail = rows.slice(-maxLines).map(row => {
       const line = untimed ? { at: undefined, text: row } : lineOf(row);
       return hides && hidden.test(row) ? withoutText(line, unseen) : line;
     });
-    const isWhole = rows.length < mostLines && !cut;
+    const isWhole = rows.length < maxLines && !cut;
     if (isWhole) return { tail, lines: tail };
     return {
       tail,
       get lines(): never {
-        const read = Math.min(rows.length, mostLines);
+        const read = Math.min(rows.length, maxLines);
         return unseen('truncated', `only the last ${read} lines of the log were ${cut ? 'recorded' : 'read'}`);
       },
     };

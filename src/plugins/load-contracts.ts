@@ -28,7 +28,7 @@ export interface LoadedContract {
 /**
  * Loads the contracts of a folder of checks one by one. A contract is the file contract.ts beside a check. It lists the
  * fixtures of the check, and the findings that the check must report for each fixture. `compiled` is the folder of the
- * compiled contracts. Undefined: the TypeScript files are loaded.
+ * compiled contracts, for quick laws. Undefined: the TypeScript files are loaded.
  */
 export async function* loadContracts(
   root: string,
@@ -49,7 +49,7 @@ export async function* loadContracts(
         id,
         lock: lockOf(checkWithContract, fixtures),
         laws: [
-          ...laws(checkWithContract, fixtures),
+          ...laws(checkWithContract, fixtures, { isQuick: compiled !== undefined }),
           ['the page describes the check', () => assertOwnPage(folder, checkWithContract.check)],
         ],
         advice: youngerLaws(checkWithContract, fixtures),

@@ -1,11 +1,18 @@
-import type { APIService } from './api-service.ts';
-import type { Ingress } from './ingress.ts';
-import type { MutatingWebhookConfiguration } from './mutating-webhook-configuration.ts';
+import type {
+  V1APIService,
+  V1Ingress,
+  V1MutatingWebhookConfiguration,
+  V1ValidatingWebhookConfiguration,
+} from '@kubernetes/client-node';
 import type { Ref } from './resource.ts';
-import type { ValidatingWebhookConfiguration } from './validating-webhook-configuration.ts';
+import type { KubeObject } from './wire.ts';
 
 /** An object that names a Service to which requests are sent. */
-export type ServiceNamer = Ingress | ValidatingWebhookConfiguration | MutatingWebhookConfiguration | APIService;
+export type ServiceNamer =
+  | KubeObject<'Ingress', V1Ingress>
+  | KubeObject<'ValidatingWebhookConfiguration', V1ValidatingWebhookConfiguration>
+  | KubeObject<'MutatingWebhookConfiguration', V1MutatingWebhookConfiguration>
+  | KubeObject<'APIService', V1APIService>;
 
 /**
  * The Services that an object names, with repetitions. A URL, a resource backend and a local APIService name no

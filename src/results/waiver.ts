@@ -29,7 +29,13 @@ export interface Waiver extends WaiverEntry {
   readonly checks: readonly string[];
   /** File, line and column: `waivers.yaml:3:5`. */
   readonly place: string;
+  /** Says why the waiver is obsolete. */
+  readonly note?: string;
 }
 
 /** The id of the built-in check of the waivers themselves. No waiver can cover this check. */
 export const waiverCheck = 'kubefault/waivers';
+
+/** One sentence for each obsolete waiver. */
+export const notesOnWaivers = (waivers: readonly Waiver[] = []): readonly string[] =>
+  waivers.flatMap(({ place, note }) => (note ? `Waiver at ${place}: ${note}.` : []));

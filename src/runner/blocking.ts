@@ -9,7 +9,7 @@ import type { ExaminedCheck } from './examine.ts';
 import { explain } from './explain.ts';
 import { gate } from './gate.ts';
 import { resultOf } from './report.ts';
-import type { RunOptions } from './run.ts';
+import type { RunOptions } from './run-options.ts';
 
 /**
  * Milliseconds. The parts of a new cluster start one after another, and each reports problems until the next has

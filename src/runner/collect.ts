@@ -6,8 +6,8 @@ import type { Source } from '../evidence/source.ts';
 import { Table } from '../evidence/table.ts';
 import type { AnyResource } from '../resources/resource.ts';
 import type { Gap } from '../results/gap.ts';
+import type { FindingTimes } from './finding-times.ts';
 import { capabilityOf, type Plan } from './plan.ts';
-import type { FindingTimes } from './settle.ts';
 
 /** A number that differs for similar names. Sorted by this number, a sample has documents of many namespaces. */
 const scatter = (name: string): number => {

@@ -6,11 +6,11 @@ import type { Settings } from '../sdk/settings.ts';
 import type { Evidence } from './collect.ts';
 import { type Examination, notExamined } from './examination.ts';
 import { Examiner, examineCheck } from './examiner.ts';
+import type { FindingTimes } from './finding-times.ts';
 import { documentsOf, enrichesOf, readsOf, subjectsOf } from './plan.ts';
 import type { Registered } from './registry.ts';
 import { runInSandbox, TimedOut } from './sandbox.ts';
 import type { Scope } from './scope.ts';
-import type { FindingTimes } from './settle.ts';
 
 /** A check with the outcome of its examination. */
 export interface ExaminedCheck {
@@ -20,7 +20,7 @@ export interface ExaminedCheck {
   readonly took: number;
 }
 
-interface ExamineOptions {
+interface ExamineChecksOptions {
   readonly evidence: Evidence;
   readonly settings: Settings;
   readonly optionsOf: (entry: Registered) => Readonly<Record<string, unknown>>;
@@ -53,7 +53,10 @@ const firstAttempt = 3_000;
  * Examines these checks. If checks ask for documents, all these documents are fetched at once. The checks then
  * examine the objects again that need them. That is safe, because a check has no side effects.
  */
-export async function* examine(entries: readonly Registered[], options: ExamineOptions): AsyncGenerator<ExaminedCheck> {
+export async function* examine(
+  entries: readonly Registered[],
+  options: ExamineChecksOptions,
+): AsyncGenerator<ExaminedCheck> {
   const { evidence } = options;
   // Checks without documents examine while the documents of the others are read.
   const asksForDocuments = ({ check }: Registered): boolean =>
@@ -99,7 +102,7 @@ export async function* examine(entries: readonly Registered[], options: ExamineO
  */
 async function examineOne(
   entry: Registered,
-  options: ExamineOptions,
+  options: ExamineChecksOptions,
   earlier: Examination | undefined,
 ): Promise<Examination> {
   const { evidence, signal, optionsOf, timeout } = options;
@@ -152,7 +155,7 @@ interface Running {
  */
 async function examineTogether(
   entries: readonly Registered[],
-  options: ExamineOptions,
+  options: ExamineChecksOptions,
 ): Promise<readonly ExaminedCheck[]> {
   const { evidence, optionsOf, signal, timeout } = options;
   const { reader } = evidence;

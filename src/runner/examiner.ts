@@ -1,107 +1,21 @@
 import type { DocumentRequest } from '../evidence/document-table.ts';
 import { DocumentNeeded, type EvidenceReader, ExaminationReads } from '../evidence/evidence-reader.ts';
-import type { FindingTime } from '../evidence/finding-time.ts';
 import { GapError } from '../evidence/gap-error.ts';
-import { type Interval, isOlder } from '../evidence/interval.ts';
 import type { AnyObject, Table } from '../evidence/table.ts';
 import { groupBy } from '../group-by.ts';
 import type { Pod } from '../resources/pod.ts';
 import { kindOf, type Ref } from '../resources/resource.ts';
 import { formatRef, toRef } from '../resources/to-ref.ts';
 import type { Gap } from '../results/gap.ts';
-import type { AnyCheck, Circumstances, Message } from '../sdk/check.ts';
-import { condition, isBeingDeleted, isFinished } from '../sdk/pods.ts';
-import type { Settings } from '../sdk/settings.ts';
-import { lastWritten } from '../sdk/time.ts';
-import { parseDuration } from '../text/duration.ts';
+import type { AnyCheck } from '../sdk/check.ts';
+import { isBeingDeleted, isFinished } from '../sdk/pods.ts';
+import { contextOf } from './check-context.ts';
 import type { Examination, ObjectFinding } from './examination.ts';
-import { configuredGrace } from './parse-options.ts';
+import type { ExamineOptions } from './examine-options.ts';
+import { FindingBuilder } from './finding-builder.ts';
 import { documentsOf, enrichesOf, readsOf, subjectsOf } from './plan.ts';
-import { inShell } from './repair.ts';
 import { Interrupted, runInSandbox } from './sandbox.ts';
-import type { Scope } from './scope.ts';
-import type { FindingTimes } from './settle.ts';
-
-/** The settings and limits of one examination. */
-export interface Terms {
-  readonly settings: Settings;
-  /** Parsed, with defaults filled in. */
-  readonly options: Readonly<Record<string, unknown>>;
-  /** The longest grace that any check may have, in milliseconds. */
-  readonly grace?: number | undefined;
-  readonly namespaces?: readonly string[] | undefined;
-  readonly scope?: Scope | undefined;
-  /** The time limit of the check, in milliseconds. */
-  readonly timeout: number;
-  /** If true, Ctrl-C ends the check at once: see `runInSandbox`. */
-  readonly breakOnSigint?: boolean;
-  /** Absent if the run looks only once. */
-  readonly findingTimes?: FindingTimes | undefined;
-  /** Selects the subjects to examine. Undefined: all subjects. */
-  readonly only?: ((subject: Ref) => boolean) | undefined;
-  /** The id of the check: `service/no-ready-endpoints`. */
-  readonly id: string;
-}
-
-/** Thrown if a check does something that its interface does not allow. */
-class Misuse extends Error {
-  override readonly name = 'Misuse';
-}
-
-/** Thrown to end the examination of an object that is undecided. */
-class Undecided extends Error {
-  override readonly name = 'Undecided';
-}
-
-/** What a report says beside its message. */
-type AnyCircumstances = Circumstances<any, any>;
-type ObjectWithConditions = Parameters<
-  typeof condition<{ readonly type?: string; readonly lastTransitionTime?: string }>
->[0];
-type RelatedFinder = (reader: unknown) => Iterable<Ref>;
-
-/** A report of a check, before the time of all evidence is known. */
-interface PendingReport {
-  readonly finding: ObjectFinding;
-  readonly findRelated: RelatedFinder | undefined;
-}
-
-/** An object to examine, or the name of an object that the check expects and the cluster lacks. */
-interface SubjectKey {
-  readonly table: Table;
-  readonly object: AnyObject | undefined;
-  readonly absent: Ref | undefined;
-  /** The place among all subjects. Findings have the order of their subjects. */
-  readonly place: number;
-}
-
-/** The subject of the current examination, with what the check has said about it so far. */
-class Subject implements SubjectKey {
-  table!: Table;
-  object: AnyObject | undefined;
-  absent: Ref | undefined;
-  place = 0;
-  /** Does the check need a document that is not fetched yet? Then it examines the subject again later. */
-  isSuspended = false;
-  isUndecided = false;
-  /** The reason why the check does not apply to the subject. */
-  skipped: string | undefined = undefined;
-  // Most subjects have none of these, and a large cluster has millions of examinations.
-  reports: PendingReport[] | undefined = undefined;
-  gaps: Gap[] | undefined = undefined;
-  /** Why the check cannot decide. */
-  reasons: string[] | undefined = undefined;
-  decisionTimes: number[] | undefined = undefined;
-
-  get ref(): Ref {
-    return this.object ? toRef(this.object) : (this.absent as Ref);
-  }
-
-  /** Did the check say nothing about the subject, except that the check does not apply? */
-  get isWithoutRemarks(): boolean {
-    return !(this.isSuspended || this.isUndecided || this.reports || this.gaps || this.reasons || this.decisionTimes);
-  }
-}
+import { Misuse, Subject, type SubjectKey, Undecided } from './subject.ts';
 
 /** More than the number of objects in a list. The places of the next list of subjects begin there. */
 const placesOfList = 2 ** 32;
@@ -117,7 +31,7 @@ const inOrder = <T>(given: readonly Given<T>[]): readonly T[] =>
   given.toSorted((a, b) => a.place - b.place).map(({ value }) => value);
 
 /** The most lines of evidence below one finding, and the most characters of a line. */
-const mostLines = 20;
+const maxLines = 20;
 const longestLine = 500;
 
 /**
@@ -127,13 +41,13 @@ const longestLine = 500;
 export function examineCheck(
   check: AnyCheck,
   evidence: EvidenceReader,
-  terms: Terms,
+  options: ExamineOptions,
   earlier?: Examination,
 ): Examination {
   const canContinue = earlier instanceof Examiner && earlier.error === undefined;
-  const examiner = canContinue ? earlier : new Examiner(check, evidence, terms);
+  const examiner = canContinue ? earlier : new Examiner(check, evidence, options);
   try {
-    runInSandbox(terms.timeout, () => (canContinue ? examiner.runAgain() : examiner.run()), terms.breakOnSigint);
+    runInSandbox(options.timeout, () => (canContinue ? examiner.runAgain() : examiner.run()), options.breakOnSigint);
   } catch (error) {
     if (error instanceof Interrupted) examiner.noteInterruption();
     else examiner.fail(error);
@@ -156,9 +70,8 @@ export class Examiner implements Examination {
   #wants: DocumentRequest[] = [];
   readonly #check: AnyCheck;
   readonly #evidence: EvidenceReader;
-  readonly #terms: Terms;
-  /** Ids of the evidence that decides the verdict. */
-  readonly #deciding: ReadonlySet<string>;
+  readonly #options: ExamineOptions;
+  readonly #findings: FindingBuilder;
   /** Notes what `examine` reads. */
   readonly #reads: ExaminationReads;
   /** Notes what only decorates findings. A gap there changes no verdict, so it becomes a line of evidence. */
@@ -170,13 +83,12 @@ export class Examiner implements Examination {
   readonly #context: object;
   #current: Subject | undefined;
 
-  constructor(check: AnyCheck, evidence: EvidenceReader, terms: Terms) {
+  constructor(check: AnyCheck, evidence: EvidenceReader, options: ExamineOptions) {
     this.#check = check;
     this.#evidence = evidence;
-    this.#terms = terms;
-    this.#deciding = new Set([...readsOf(check), ...documentsOf(check)].map(({ id }) => id));
-    const declared = new Set([...this.#deciding, ...enrichesOf(check).map(({ id }) => id)]);
-    this.#context = this.#contextOf(terms);
+    this.#options = options;
+    const deciding = new Set([...readsOf(check), ...documentsOf(check)].map(({ id }) => id));
+    const declared = new Set([...deciding, ...enrichesOf(check).map(({ id }) => id)]);
     const keeps = new Set(check.keeps);
     const wanted = (want: DocumentRequest): void => {
       this.#wants.push(want);
@@ -188,7 +100,9 @@ export class Examiner implements Examination {
       subject.gaps ??= [];
       subject.gaps.push(gap);
     };
-    this.#reads = new ExaminationReads({ keeps, declared: this.#deciding, wanted, touched });
+    this.#reads = new ExaminationReads({ keeps, declared: deciding, wanted, touched });
+    this.#findings = new FindingBuilder(check, options, ref => evidence.find(ref, deciding));
+    this.#context = contextOf(evidence.reader, this.#reads, this.#findings, options, () => this.#subject);
     const note = (gap: Gap): void => {
       this.#lines.push(`(not seen: ${gap.of}: ${gap.detail})`);
     };
@@ -300,14 +214,14 @@ export class Examiner implements Examination {
 
   /** A gap in the list of subjects can hide a subject with a problem. `place` is that of the first subject. */
   #addGapsOf(table: Table, place: number): void {
-    const { namespaces } = this.#terms;
+    const { namespaces } = this.#options;
     const gaps = namespaces ? namespaces.map(namespace => table.gapIn(namespace)) : [table.gapIn()];
     for (const gap of gaps) if (gap) this.#addGap(gap, place);
   }
 
   /** Do `-n`, the scope and `only` select the object? With `-n`, objects without a namespace are out. */
   #isSelected(object: Parameters<typeof toRef>[0]): boolean {
-    const { namespaces, scope, only } = this.#terms;
+    const { namespaces, scope, only } = this.#options;
     const { namespace } = object.metadata;
     const isInNamespace = !namespaces || (namespace !== undefined && namespaces.includes(namespace));
     return isInNamespace && (!scope || scope.includes(object.metadata)) && (!only || only(toRef(object)));
@@ -364,7 +278,7 @@ export class Examiner implements Examination {
 
   /** The findings of a subject. Whether they are settled depends on the time of all evidence that was read. */
   #findingsOf({ reports = [] }: Subject): readonly ObjectFinding[] {
-    return reports.map(({ finding }) => ({ ...finding, ...this.#state(finding, this.#reads.now) }));
+    return reports.map(({ finding }) => ({ ...finding, ...this.#findings.stateOf(finding, this.#reads.now) }));
   }
 
   /** Adds what was said of a subject to the result. */
@@ -395,192 +309,6 @@ export class Examiner implements Examination {
     if (known.count++ === 0) this.#skipped.set(skipped, known);
   }
 
-  /**
-   * Creates the second argument of `examine`: see `Context` of the SDK. One context serves all subjects, because a
-   * large cluster has millions of examinations.
-   */
-  #contextOf({ options, settings }: Terms): object {
-    const current = (): Subject => this.#subject;
-    return Object.freeze({
-      ...this.#evidence.reader,
-      options,
-      settings,
-      get absent() {
-        return current().absent;
-      },
-      report: this.#report,
-      skip: (reason: string) => {
-        this.#subject.skipped = reason;
-      },
-      cannotTell: this.#cannotTell,
-      older: this.#older,
-    });
-  }
-
-  /** The function `report` of the context: notes a problem of the current subject. */
-  #report = (message: string, data: ObjectFinding['data'], at: AnyCircumstances = {}): void => {
-    const findRelated = typeof at.related === 'function' ? at.related : undefined;
-    const finding = this.#findingOfReport(message, data, at);
-    const subject = this.#subject;
-    subject.reports ??= [];
-    subject.reports.push({ finding, findRelated });
-  };
-
-  /**
-   * The function `cannotTell` of the context: notes the current subject as undecided. `when` says at which time another
-   * look can decide.
-   */
-  #cannotTell = (
-    reason: string,
-    when?: { readonly since: string; readonly grace: AnyCircumstances['grace'] },
-  ): void => {
-    const subject = this.#subject;
-    subject.isUndecided = true;
-    subject.reasons ??= [];
-    subject.reasons.push(reason);
-    const began = Date.parse(when?.since ?? '');
-    if (when && !Number.isNaN(began)) {
-      subject.decisionTimes ??= [];
-      subject.decisionTimes.push(began + this.#graceOf(when.grace));
-    }
-  };
-
-  /** Creates the finding of a report. `instead` and `hasHealthyPeer` of the report can replace the message. */
-  #findingOfReport(message: string, data: ObjectFinding['data'], at: AnyCircumstances): ObjectFinding {
-    // This call throws if the report is invalid, even if `instead` then replaces the finding.
-    const finding = this.#createFinding(message, data, at);
-    const replacement = at.instead && ifSeen(at.instead);
-    if (!replacement) return this.#escalated(finding, at);
-    const [otherMessage, otherData, changes] = replacement;
-    const circumstances = { ...at, ...changes };
-    return this.#escalated(this.#createFinding(otherMessage, otherData, circumstances), circumstances);
-  }
-
-  /**
-   * If no healthy object does the work of the subject, replaces the finding by a more severe finding. The message of
-   * that finding names this message under `escalates`.
-   */
-  #escalated(finding: ObjectFinding, at: AnyCircumstances): ObjectFinding {
-    // Undefined if the report does not ask for a peer, or if a gap hides the answer. The milder finding then stands.
-    const hasPeer = at.hasHealthyPeer && ifSeen(at.hasHealthyPeer);
-    if (hasPeer !== false) return finding;
-    const messages = Object.entries(this.#check.messages as Readonly<Record<string, string | Message>>);
-    const [severeId] =
-      messages.find(([, other]) => typeof other !== 'string' && other.escalates === finding.message) ?? [];
-    return severeId === undefined ? finding : this.#createFinding(severeId, finding.data, at);
-  }
-
-  /** Creates a finding with this message. After the examination, `#state` replaces `state` and `settles`. */
-  #createFinding(id: string, data: ObjectFinding['data'], at: AnyCircumstances): ObjectFinding {
-    const subject = this.#subject;
-    const message = this.#messageOf(id);
-    return {
-      message: id,
-      text: fillIn(message.text, data, id),
-      data,
-      severity: message.severity ?? this.#check.severity,
-      confidence: message.confidence ?? 'confirmed',
-      repair: this.#repairOf(message, data, id),
-      on: at.on ?? subject.ref,
-      object: at.on ? this.#evidence.find(at.on, this.#deciding) : subject.object,
-      key: at.key,
-      since: Object.hasOwn(at, 'since') ? at.since : this.#sinceOfSubject(),
-      recurs: at.recurs === true,
-      grace: this.#graceOf(configuredGrace(this.#check, this.#terms.options) ?? at.grace),
-      state: 'unsettled',
-      settles: undefined,
-      related: typeof at.related === 'function' ? [] : (at.related ?? []),
-      notCausedBy: this.#validCauses(at.notCausedBy),
-      path: at.path,
-      evidence: [],
-    };
-  }
-
-  /** The repair of a message or of the check, with the data of the report. */
-  #repairOf({ repair = this.#check.repair }: Message, data: ObjectFinding['data'], id: string): string | undefined {
-    return repair && fillIn(repair, { ...inShell(data), object: '{object}' }, id);
-  }
-
-  /** The declared message with this id. */
-  #messageOf(id: string): Message {
-    const message: string | Message | undefined = Object.hasOwn(this.#check.messages, id)
-      ? this.#check.messages[id]
-      : undefined;
-    if (message === undefined) throw new Misuse(`it reported "${id}", which is none of its messages`);
-    return typeof message === 'string' ? { text: message } : message;
-  }
-
-  /** When the problem of the subject began, as `since` of the check declares. Undefined if the API does not say. */
-  #sinceOfSubject(): string | undefined {
-    const { object } = this.#subject;
-    const { since } = this.#check;
-    if (!object || !since) return undefined;
-    return 'condition' in since
-      ? condition(object as ObjectWithConditions, since.condition)?.lastTransitionTime
-      : lastWritten(object.metadata, since.written);
-  }
-
-  /** Returns `notCausedBy` of a report. Throws if the check does not list one of these checks under `causedBy`. */
-  #validCauses(notCausedBy: readonly string[] = []): readonly string[] {
-    const unknown = notCausedBy.find(id => !Object.hasOwn(this.#check.causedBy ?? {}, id));
-    if (unknown !== undefined) throw new Misuse(`notCausedBy names checks of causedBy, found "${unknown}"`);
-    return notCausedBy;
-  }
-
-  /** The grace of a report in milliseconds. If the report has none, the grace of the check counts. */
-  #graceOf(ofReport: AnyCircumstances['grace'] = this.#check.grace ?? '0s'): number {
-    const grace = typeof ofReport === 'number' ? ofReport : parseDuration(ofReport);
-    if (grace === undefined || !(grace >= 0))
-      throw new Misuse(`a grace is a duration such as "90s", found ${ofReport}`);
-    return Math.min(grace, this.#terms.grace ?? Number.POSITIVE_INFINITY);
-  }
-
-  /**
-   * Says whether a finding is settled. If not, says when the finding settles. A finding is unsettled until its grace is
-   * surely over.
-   *
-   * If the run can look again, a second look must confirm some findings. These are findings without `since`, and
-   * findings that began while the run was reading.
-   */
-  #state(finding: ObjectFinding, now: Interval): Pick<ObjectFinding, 'state' | 'settles'> {
-    const { findingTimes, id } = this.#terms;
-    const seen = findingTimes?.note(id, finding, now);
-    const began = Date.parse(finding.since ?? '');
-    const isDated = !Number.isNaN(began);
-    const beganBeforeRun = isDated && began < (findingTimes?.began ?? Number.POSITIVE_INFINITY);
-    const isConfirmed = !seen || beganBeforeRun || seen.looks > 1;
-    if (isConfirmed && isGraceOver(finding, isDated, seen, now)) return { state: 'settled', settles: undefined };
-
-    // The second look comes after `now`, so an unconfirmed finding cannot settle earlier.
-    const earliest = isConfirmed ? 0 : now.to;
-    const graceBegins = isDated ? began : (seen?.first.to ?? now.to);
-    return { state: 'unsettled', settles: Math.max(graceBegins + finding.grace, earliest) };
-  }
-
-  /**
-   * The function `older` of the context: is the timestamp older than the duration? If the answer is not certain, ends
-   * the examination of the subject as undecided.
-   */
-  #older = (timestamp: string, than: string | number): boolean => {
-    const limit = typeof than === 'number' ? than : parseDuration(than);
-    if (limit === undefined || Number.isNaN(limit))
-      throw new Misuse(`older() needs a duration such as "90s", found ${than}`);
-    const { now } = this.#reads;
-    const answer = isOlder(timestamp, limit, now);
-    if (answer !== undefined) return answer;
-    const reachesLimit = Date.parse(timestamp) + limit;
-    const reason = Number.isNaN(reachesLimit)
-      ? 'a timestamp is not RFC 3339'
-      : 'an age is too near its limit for how closely the time is known at which it was seen (of a recording, --captured-at says it)';
-    this.#cannotTell(reason);
-    // If the time is known, the age passed its limit while the evidence was read. Another look can decide.
-    if (Number.isFinite(now.to - now.from)) {
-      this.#subject.decisionTimes ??= [];
-      this.#subject.decisionTimes.push(reachesLimit);
-    }
-    throw new Undecided(reason);
-  };
-
   /** Adds related objects and lines of evidence to the findings of one subject. */
   #enriched({ object, table, reports = [] }: Subject, findings: readonly ObjectFinding[]): readonly ObjectFinding[] {
     const { reader } = this.#evidence;
@@ -594,7 +322,7 @@ export class Examiner implements Examination {
         for (const ref of reports[i]?.findRelated?.(reader) ?? []) related.push(ref);
       });
       const uniqueLines = [...new Set([...gapLines, ...linesOfCheck])];
-      const evidence = uniqueLines.slice(0, mostLines).map(line => String(line).slice(0, longestLine));
+      const evidence = uniqueLines.slice(0, maxLines).map(line => String(line).slice(0, longestLine));
       return { ...finding, related, evidence };
     });
   }
@@ -614,41 +342,5 @@ export class Examiner implements Examination {
       this.#evidence.end(this.#decoratingReads);
     }
     return lines;
-  }
-}
-
-/**
- * Is the grace of a finding surely over? The grace begins at `since`. If `since` is missing or invalid, `isDated` is false,
- * and the grace begins when the run first saw the finding.
- */
-function isGraceOver(
-  { since = '', grace }: ObjectFinding,
-  isDated: boolean,
-  seen: FindingTime | undefined,
-  now: Interval,
-): boolean {
-  if (isDated) return grace === 0 || isOlder(since, grace, now) === true;
-  return seen ? now.from - seen.first.to >= grace : grace === 0;
-}
-
-/** Replaces each `{name}` in the text of a message by the data of the report. */
-function fillIn(text: string, data: ObjectFinding['data'], message: string): string {
-  return text.replace(/\{(\w+)\}/g, (_, name: string) => {
-    const value = Object.hasOwn(data, name) ? data[name] : undefined;
-    if (typeof value !== 'string' && !(typeof value === 'number' && Number.isFinite(value)))
-      throw new Misuse(`message "${message}" needs {${name}}, found ${String(value)}`);
-    return String(value);
-  });
-}
-
-/**
- * Returns the result of `work`. Undefined if `work` needs evidence that was not seen. That gap counts for the check.
- */
-function ifSeen<T>(work: () => T): T | undefined {
-  try {
-    return work();
-  } catch (error) {
-    if (error instanceof GapError || error instanceof Undecided) return undefined;
-    throw error;
   }
 }

@@ -14,7 +14,7 @@ import type { Settings } from '../sdk/settings.ts';
 import type { Evidence } from './collect.ts';
 import type { ExaminedCheck } from './examine.ts';
 import { findingId } from './finding-id.ts';
-import type { RunOptions } from './run.ts';
+import type { RunOptions } from './run-options.ts';
 
 interface ExplainOptions extends Pick<RunOptions, 'plan' | 'settings' | 'pending' | 'failOn' | 'onlyNew'> {
   readonly evidence: Evidence;

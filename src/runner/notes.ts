@@ -5,7 +5,7 @@ import type { CheckResult } from '../results/result.ts';
 import { plural } from '../text/plural.ts';
 import type { Evidence } from './collect.ts';
 import { notWaitedFor } from './report.ts';
-import type { RunOptions } from './run.ts';
+import type { RunOptions } from './run-options.ts';
 
 /** Says how the run of the baseline differs from this run: `That was another cluster`. Empty without a baseline. */
 export function notesOnBaseline(

@@ -1,6 +1,4 @@
 import type { AnyDocument } from '../documents/document.ts';
-import type { FindingTime, RecordedFindingTimes } from '../evidence/finding-time.ts';
-import type { Interval } from '../evidence/interval.ts';
 import type { Table } from '../evidence/table.ts';
 import type { AnyResource } from '../resources/resource.ts';
 import { formatRef } from '../resources/to-ref.ts';
@@ -8,7 +6,7 @@ import { reaches, type Threshold } from '../results/severity.ts';
 import type { AnyCheck } from '../sdk/check.ts';
 import type { Examination, ObjectFinding } from './examination.ts';
 import type { ExaminedCheck } from './examine.ts';
-import { findingId } from './finding-id.ts';
+import type { FindingTimes } from './finding-times.ts';
 import { documentsOf, enrichesOf, readsOf } from './plan.ts';
 
 /**
@@ -19,60 +17,6 @@ const shortestWait = 2_000;
 const longestWait = 15_000;
 /** How many problems the progress names while the run waits. */
 const mostNamed = 5;
-
-/**
- * Notes when a run saw each finding first, and in how many looks in a row. If a finding has no `since`, its grace
- * begins when the run first saw it. If one look does not see the finding, the count starts again.
- */
-export class FindingTimes {
-  /** When the run began to read, by the server's clock, milliseconds since the epoch. */
-  readonly began: number;
-  /** By id of the finding. `last` is the number of the latest look that saw the finding. */
-  readonly #seen: Map<string, FindingTime & { readonly last: number }>;
-  /** The number of looks of each check. A check that is missing here has looked once. */
-  readonly #looks = new Map<string, number>();
-
-  /** `recorded` has the times of a recorded run. */
-  constructor(began: number, recorded: RecordedFindingTimes['seen'] = {}) {
-    this.began = began;
-    // A recording is examined in one look, with number 1. So `note` returns the recorded times unchanged.
-    this.#seen = new Map(Object.entries(recorded).map(([id, time]) => [id, { ...time, last: 1 }]));
-  }
-
-  /** The number of the current look of this check. The first look is 1. */
-  looksOf(check: string): number {
-    return this.#looks.get(check) ?? 1;
-  }
-
-  /** Begins another look of these checks. */
-  beginLook(checks: readonly string[]): void {
-    for (const check of checks) this.#looks.set(check, this.looksOf(check) + 1);
-  }
-
-  /** Notes that a check reports this finding, and returns the times of the finding. */
-  note(check: string, found: ObjectFinding, now: Interval): FindingTime {
-    const { id } = findingId(check, found);
-    const known = this.#seen.get(id);
-    const look = this.looksOf(check);
-    // This look has already noted the same id, for another Pod of the same controller.
-    if (known?.last === look) return known;
-    const wasSeenLastTime = known !== undefined && known.last === look - 1;
-    const time = wasSeenLastTime
-      ? { first: known.first, looks: known.looks + 1, last: look }
-      : { first: now, looks: 1, last: look };
-    this.#seen.set(id, time);
-    return time;
-  }
-
-  /** The times as a recording keeps them. */
-  recorded(): RecordedFindingTimes {
-    const entries = [...this.#seen].toSorted(([a], [b]) => (a < b ? -1 : 1));
-    return {
-      began: this.began,
-      seen: Object.fromEntries(entries.map(([id, { first, looks }]) => [id, { first, looks }])),
-    };
-  }
-}
 
 /** When to look again, and what to read again. */
 export interface NextLook {

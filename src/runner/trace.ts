@@ -5,7 +5,8 @@ import { formatRef, toRef } from '../resources/to-ref.ts';
 import type { Gap } from '../results/gap.ts';
 import type { Evidence } from './collect.ts';
 import type { Examination } from './examination.ts';
-import { examineCheck, type Terms } from './examiner.ts';
+import type { ExamineOptions } from './examine-options.ts';
+import { examineCheck } from './examiner.ts';
 import { topControllerOf } from './finding-id.ts';
 import { subjectsOf } from './plan.ts';
 import type { Registered } from './registry.ts';
@@ -23,7 +24,7 @@ export interface Traced {
  * examines its objects. Empty if the check examines no object of that name. The evidence has to be complete before the
  * call.
  */
-export function trace(entry: Registered, evidence: Evidence, terms: Terms, on: string): readonly Traced[] {
+export function trace(entry: Registered, evidence: Evidence, terms: ExamineOptions, on: string): readonly Traced[] {
   return subjectsNamed(on, entry, evidence).map(subject => {
     const steps = new Map<string, ReadStep>();
     const reader = evidence.readerFor(step => void steps.set(JSON.stringify(step), step));

@@ -56,10 +56,7 @@ export function disagreements(
   const unexpected = found.filter(
     ({ check, name }) => !(check in mayFail) && !expected.some(finding => finding.name === name),
   );
-  return [
-    ...unexpected.map(({ name, text }) => `found beside it: ${name}: ${text}`),
-    ...wrongCauses(expected, found, run),
-  ];
+  return [...unexpected.map(({ name, text }) => `unexpected: ${name}: ${text}`), ...wrongCauses(expected, found, run)];
 }
 
 /** The findings of all failing checks. */
@@ -119,9 +116,9 @@ function wrongCauses(
   const nameOf = new Map(found.map(({ id, name }) => [id, name]));
   const [firstCause] = causes;
   const leading = nameOf.get(firstCause?.finding ?? '') ?? 'nothing';
-  if (leading !== root.name) return [`${root.name} has to lead, and ${leading} does`];
+  if (leading !== root.name) return [`expected the first cause ${root.name}, found ${leading}`];
   const explained = new Set(firstCause?.explains.map(({ finding }) => nameOf.get(finding)));
   return others
     .filter(({ name, apart }) => !apart && !explained.has(name))
-    .map(({ name }) => `${name} has to follow from ${root.name}, and does not`);
+    .map(({ name }) => `${root.name} does not explain ${name}`);
 }

@@ -1,7 +1,8 @@
 import { rename, rm } from 'node:fs/promises';
+import type { Read } from '../evidence/document-table.ts';
 import { Table } from '../evidence/table.ts';
-import { openKubefaultRecording } from '../sources/kubefault-recording-reader.ts';
-import { writeKubefaultRecording } from '../sources/kubefault-recording-writer.ts';
+import { openKubefaultRecording } from '../sources/recording/kubefault-recording-reader.ts';
+import { writeKubefaultRecording } from '../sources/recording/kubefault-recording-writer.ts';
 import { version } from '../version.ts';
 import { disagreements } from './disagreements.ts';
 import type { FoundScenario } from './find-scenarios.ts';
@@ -34,11 +35,24 @@ export async function recordFault(
       return new Table({ ...table, objects });
     }),
     // The name of a document begins with its namespace.
-    documents: broken.documents.filter(({ want }) => isKept(want.document.name(want.key).split('/')[0])),
+    documents: broken.documents
+      .filter(({ want }) => isKept(want.document.name(want.key).split('/')[0]))
+      .map(withShortLog),
   });
   const problems = await replay({ ...found, recording: draft }, options);
   await (problems.length === 0 ? rename(draft, found.recording) : rm(draft));
   return problems.length === 0 ? finished : { ...finished, failed: { phase: 'replay', waited: 0, problems } };
+}
+
+/** The logs of the control plane would be most of a recording. */
+const maxLogLines = 30;
+
+/** Keeps the last lines of a log, and marks the log as cut. Other documents stay as they are. */
+function withShortLog(read: Read): Read {
+  const { answer, at } = read.answered;
+  const lines = answer?.text.trimEnd().split('\n') ?? [];
+  if (!answer || read.want.document.capability !== 'logs' || lines.length <= maxLogLines) return read;
+  return { ...read, answered: { at, answer: { ...answer, text: lines.slice(-maxLogLines).join('\n'), cut: true } } };
 }
 
 /** Runs all checks on the recording of a scenario. Returns the differences to the expected findings and first cause. */

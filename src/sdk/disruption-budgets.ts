@@ -1,12 +1,10 @@
-import { Deployment } from '../resources/deployment.ts';
 import { matches } from '../resources/matches.ts';
 import { ownerOf } from '../resources/owner-of.ts';
 import { Pod } from '../resources/pod.ts';
 import type { PodDisruptionBudget } from '../resources/pod-disruption-budget.ts';
-import { ReplicaSet } from '../resources/replica-set.ts';
 import type { LabelSelector, Ref } from '../resources/resource.ts';
-import { StatefulSet } from '../resources/stateful-set.ts';
 import { formatRef } from '../resources/to-ref.ts';
+import { Deployment, ReplicaSet, StatefulSet } from '../resources/workloads.ts';
 import { plural } from '../text/plural.ts';
 import { isLive } from './pods.ts';
 import type { Reader } from './reader.ts';

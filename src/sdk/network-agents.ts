@@ -1,4 +1,4 @@
-import type { DaemonSet } from '../resources/daemon-set.ts';
+import type { DaemonSet } from '../resources/workloads.ts';
 
 /** DaemonSets of the common network add-ons. Each sets up the Pod network on its Nodes. */
 export const knownNetworkAgents: readonly string[] = [

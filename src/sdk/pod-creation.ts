@@ -1,13 +1,10 @@
 import { EventsOf } from '../documents/events-of.ts';
-import type { DaemonSet } from '../resources/daemon-set.ts';
-import type { Deployment } from '../resources/deployment.ts';
-import { Job } from '../resources/job.ts';
 import { ownerOf } from '../resources/owner-of.ts';
 import { Pod } from '../resources/pod.ts';
-import { ReplicaSet } from '../resources/replica-set.ts';
 import type { Ref } from '../resources/resource.ts';
-import type { StatefulSet } from '../resources/stateful-set.ts';
 import { formatRef, toRef } from '../resources/to-ref.ts';
+import type { DaemonSet, Deployment, StatefulSet } from '../resources/workloads.ts';
+import { Job, ReplicaSet } from '../resources/workloads.ts';
 import { plural } from '../text/plural.ts';
 import { prefetch } from './define-check.ts';
 import { condition, isBeingDeleted } from './pods.ts';

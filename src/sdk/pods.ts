@@ -1,18 +1,19 @@
 import type { V1Container, V1ContainerStatus } from '@kubernetes/client-node';
 import { groupBy } from '../group-by.ts';
+import type { CronJob } from '../resources/cron-job.ts';
 import { Event } from '../resources/event.ts';
-import { Job } from '../resources/job.ts';
 import { ownerOf } from '../resources/owner-of.ts';
 import { Pod } from '../resources/pod.ts';
-import { ReplicaSet } from '../resources/replica-set.ts';
+import type { ReplicationController } from '../resources/replication-controller.ts';
 import type { Ref } from '../resources/resource.ts';
 import { toRef } from '../resources/to-ref.ts';
 import type { Wire } from '../resources/wire.ts';
+import type { DaemonSet, Deployment, StatefulSet } from '../resources/workloads.ts';
+import { Job, ReplicaSet } from '../resources/workloads.ts';
 import { plural } from '../text/plural.ts';
 import type { Reader } from './reader.ts';
 import { joinSome } from './text.ts';
 import { eventTimes, latest } from './time.ts';
-import type { PodController } from './workloads.ts';
 
 interface Condition {
   readonly type?: string | undefined;
@@ -32,6 +33,9 @@ export function condition<C extends Condition>(
 export const isReady = (
   object: Parameters<typeof condition<Condition & { readonly status?: string | undefined }>>[0],
 ): boolean => condition(object, 'Ready')?.status === 'True';
+
+/** Every workload that creates Pods from a template, directly or through another workload. */
+export type PodController = Deployment | StatefulSet | DaemonSet | ReplicaSet | ReplicationController | Job | CronJob;
 
 export type Container = Wire<V1Container>;
 export type ContainerStatus = Wire<V1ContainerStatus>;

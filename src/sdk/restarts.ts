@@ -132,7 +132,7 @@ const errorLine =
   /^[EF]\d{4} |level=(error|fatal)|"level":"(error|fatal|panic)"|\[(ERROR|FATAL|PANIC)\]|^(panic|error|fatal)\b/i;
 
 /** Log lines that are shown. The last lines say why a program ended. */
-const mostLines = 3;
+const maxLines = 3;
 
 /**
  * Lines of evidence from the log of the first container that is not ready or has restarted. Errors near the end of the
@@ -151,7 +151,7 @@ export function* lastLogLines(pod: Pod, { read }: Pick<Reader<never, typeof PodL
   const tail = read(PodLog, { namespace, pod: name, container, ...(previous && { previous }) })?.tail ?? [];
   const errors = tail.filter(({ text }) => errorLine.test(text));
   const usefulLines = errors.length > 0 ? errors : tail;
-  for (const { at, text } of usefulLines.slice(-mostLines))
+  for (const { at, text } of usefulLines.slice(-maxLines))
     yield `log of ${container}: ${at ? `${at.replace(/\.\d+/, '')} ` : ''}${excerpt(text)}`;
 }
 

@@ -1,6 +1,5 @@
 import type { Event } from '../resources/event.ts';
 import type { Metadata } from '../resources/wire.ts';
-import type { ProbeEvent } from './probes.ts';
 import { excerpt } from './text.ts';
 
 /** The latest of some RFC 3339 timestamps. Undefined: the list is empty. */
@@ -79,7 +78,10 @@ export const formatEvent = (event: Event): string =>
  * because the event is kept for as long as it repeats. If an event covers more time than the window, its repetitions
  * count as evenly spread.
  */
-export const countWithin = (events: readonly ProbeEvent[], window: number): number =>
+export const countWithin = (
+  events: readonly { readonly count: number; readonly first: string | undefined; readonly last: string | undefined }[],
+  window: number,
+): number =>
   events
     .map(({ count, first = '', last = '' }) => {
       const span = Date.parse(last) - Date.parse(first);

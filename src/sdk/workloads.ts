@@ -1,23 +1,14 @@
 import type { V1PodSpec } from '@kubernetes/client-node';
-import type { CronJob } from '../resources/cron-job.ts';
-import { DaemonSet } from '../resources/daemon-set.ts';
-import { Deployment } from '../resources/deployment.ts';
-import { Job } from '../resources/job.ts';
 import { ownerOf } from '../resources/owner-of.ts';
 import type { Pod } from '../resources/pod.ts';
-import { ReplicaSet } from '../resources/replica-set.ts';
-import type { ReplicationController } from '../resources/replication-controller.ts';
 import type { Labels, Ref } from '../resources/resource.ts';
-import { StatefulSet } from '../resources/stateful-set.ts';
 import { formatRef, toRef } from '../resources/to-ref.ts';
 import type { Wire } from '../resources/wire.ts';
-import { condition, livePodsOf } from './pods.ts';
+import { DaemonSet, Deployment, Job, ReplicaSet, StatefulSet } from '../resources/workloads.ts';
+import { condition, livePodsOf, type PodController } from './pods.ts';
 import type { Reader } from './reader.ts';
 
 export type PodSpec = Wire<V1PodSpec>;
-
-/** Every workload that creates Pods from a template, directly or through another workload. */
-export type PodController = Deployment | StatefulSet | DaemonSet | ReplicaSet | ReplicationController | Job | CronJob;
 
 /** The spec of a Pod, or of the Pods that a workload creates. Undefined: the object is malformed. */
 export function podSpecOf(object: Pod | PodController): PodSpec | undefined {

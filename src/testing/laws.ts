@@ -27,9 +27,10 @@ const lawLimit = 120_000;
 
 /**
  * Returns the laws for one check. Built-in checks and checks of plugins have the same laws. Authors write only the
- * contract. `kubefault verify` calls each law, and any test framework can run each law as a test.
+ * contract. `kubefault verify` calls each law, and any test framework can run each law as a test. With `isQuick`, each gap
+ * is tried with one reason in turn, instead of all reasons.
  */
-export function laws(checkWithContract: Proven, fixtures: Fixtures): readonly Law[] {
+export function laws(checkWithContract: Proven, fixtures: Fixtures, { isQuick = false } = {}): readonly Law[] {
   const tested = new TestedCheck(checkWithContract, fixtures);
   const list: readonly Law[] = [
     [
@@ -50,7 +51,7 @@ export function laws(checkWithContract: Proven, fixtures: Fixtures): readonly La
     ['every declared read is needed: without it some fixture cannot be judged', () => assertEachReadIsNeeded(tested)],
     ['a subject without its surroundings has a fixture', () => assertFixtureWithOnlySubjects(tested)],
     ['no two reports share object, message and key', () => assertReportsAreDistinct(tested)],
-    ['no gap in the evidence makes a verdict better', () => assertGapsImproveNoVerdict(tested)],
+    ['no gap in the evidence makes a verdict better', () => assertGapsImproveNoVerdict(tested, isQuick)],
     ['a subject that could not be read is never passed over', () => assertUnreadSubjectsAreNoticed(tested)],
     ...tested.failing.map(
       (fixture): Law => [
@@ -233,9 +234,9 @@ function assertReportsAreDistinct(tested: TestedCheck): void {
 }
 
 /** Takes each resource and document away, for each possible reason. The verdict must stay or become inconclusive. */
-function assertGapsImproveNoVerdict(tested: TestedCheck): void {
-  for (const [fixture, verdict] of tested.verdicts)
-    for (const reason of gapReasons) {
+function assertGapsImproveNoVerdict(tested: TestedCheck, isQuick: boolean): void {
+  for (const [i, [fixture, verdict]] of [...tested.verdicts].entries())
+    for (const reason of gapReasons.filter((_, j) => !isQuick || j === i % gapReasons.length)) {
       const namespaces = [undefined, ...namespacesOf(tested.objectsOf(fixture))];
       const tamperings: readonly (readonly [id: string, Tampering])[] = [
         ...readsOf(tested.check).flatMap(({ id }) =>

@@ -64,10 +64,21 @@ function resolve(file: PlacedFile, entry: WaiverEntry, index: number, checks: Ch
   if (of !== undefined && on !== undefined)
     throw refused('of', 'is what was not seen, and "on" is what could not be decided: write two waivers');
   const reads = [...new Set(matchingChecks.flatMap(evidenceOf))].toSorted();
-  if (of !== undefined && !reads.includes(of)) throw refused('of', `is one of ${reads.join(', ')}`, reads);
-  return { ...entry, checks: ids, place: file.place(['waivers', index], 'value') };
+  const waiver = { ...entry, checks: ids, place: file.place(['waivers', index], 'value') };
+  if (of === undefined || reads.includes(of)) return waiver;
+  if (!ids.some(id => formerReads[id]?.includes(of))) throw refused('of', `is one of ${reads.join(', ')}`, reads);
+  return { ...waiver, note: `${check} no longer needs ${of}, so this waiver covers nothing and can be removed` };
 }
 
 /** The resources and documents that can have gaps for this check. */
 const evidenceOf = ({ subject, reads, documents }: AnyCheck): readonly string[] =>
   [subject, reads ?? [], documents ?? []].flat().map(({ id }: { readonly id: string }) => id);
+
+/** Evidence that a released version of a check needed. Waivers that name this evidence under `of` must still load. */
+const formerReads: Readonly<Record<string, readonly string[]>> = {};
+
+/** The values of `of` that a waiver for this check can have. */
+export const waivableEvidence = (id: string, check: AnyCheck): readonly string[] => [
+  ...evidenceOf(check),
+  ...(formerReads[id] ?? []),
+];

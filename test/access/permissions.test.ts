@@ -3,10 +3,10 @@ import { permissions } from '../../src/access/permissions.ts';
 import { ApiServerReadyz } from '../../src/documents/api-server-health.ts';
 import { EventsOf, KubeletConfigz, KubeletHealthz, PodLog } from '../../src/documents/index.ts';
 import { Cluster } from '../../src/resources/cluster.ts';
-import { Deployment } from '../../src/resources/deployment.ts';
 import { Event } from '../../src/resources/event.ts';
 import { Node } from '../../src/resources/node.ts';
 import { Pod } from '../../src/resources/pod.ts';
+import { Deployment } from '../../src/resources/workloads.ts';
 
 const documents = [ApiServerReadyz, EventsOf, KubeletConfigz, KubeletHealthz, PodLog];
 

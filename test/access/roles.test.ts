@@ -3,11 +3,10 @@ import { permissions } from '../../src/access/permissions.ts';
 import { roleBindings, roles } from '../../src/access/roles.ts';
 import { ApiServerMetrics, EtcdStatus, EventsOf, KubeletConfigz, PodLog } from '../../src/documents/index.ts';
 import { Cluster } from '../../src/resources/cluster.ts';
-import { Deployment } from '../../src/resources/deployment.ts';
 import { Event } from '../../src/resources/event.ts';
 import { Node } from '../../src/resources/node.ts';
 import { Pod } from '../../src/resources/pod.ts';
-import { StatefulSet } from '../../src/resources/stateful-set.ts';
+import { Deployment, StatefulSet } from '../../src/resources/workloads.ts';
 
 const wanted = {
   resources: [StatefulSet, Pod, Deployment, Cluster, Node, Event, Pod],

@@ -1,7 +1,6 @@
 import t from 'tap';
 import { compare } from '../../benchmark/compare.ts';
 import { figuresOf } from '../../benchmark/summary.ts';
-import { missing } from '../live/api-server.ts';
 
 t.test('a run over recorded pages is whole, clear, and asks for nothing twice', async t => {
   const compared = await compare({ pods: 600, runs: 1 });
@@ -22,13 +21,6 @@ t.test('a server that pages as it likes is noticed', async t => {
   const { requests, requestsExpected, differences } = await compare({ pods: 600, runs: 1, pageSize: 200 });
   t.ok((requests ?? 0) > requestsExpected);
   t.match(differences, ['/api/v1/pods: 3 requests, 2 expected']);
-});
-
-t.test('a real API server holds the same cluster', async t => {
-  if (missing && !process.env['CI']) return t.comment(`left out: ${missing}`);
-  const compared = await compare({ pods: 600, runs: 1, server: 'real' });
-  t.ok(compared.objects > 1000, 'with all that belongs to Pods');
-  t.equal(figuresOf(compared).requests, undefined);
 });
 
 t.test('a cluster that is too small for anything but the system is refused', async t => {

@@ -112,11 +112,7 @@ t.test('on a full disk there is no half report and no half recording, and the ru
   const flags = Object.entries(files).flatMap(([name, file]) => ['-r', `${name}=${file}`]);
   // As on a full disk, the system takes only the first part of what it is to write: a block of 512 bytes. tap makes each
   // process of Node write a file, by NODE_OPTIONS.
-  const command = [
-    'unset NODE_OPTIONS; ulimit -f 1; exec "$0" "$@"',
-    process.execPath,
-    join(packageRoot, 'dist/src/cli/main.js'),
-  ];
+  const command = ['ulimit -f 1; exec "$0" "$@"', process.execPath, join(packageRoot, 'dist/src/cli/main.js')];
   const { status, stderr } = spawnSync('sh', ['-c', ...command, ...run, ...recording, ...flags, '--record', 'x.tgz'], {
     cwd,
     encoding: 'utf8',

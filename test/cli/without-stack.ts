@@ -1,5 +1,5 @@
 import type { Test } from 'tap';
-import { type Ended, runKubefault } from '../live/run-kubefault.ts';
+import { type Ended, runKubefault } from '../run-kubefault.ts';
 
 /** Runs the command line; whatever it is told, a person must never be shown a stack. */
 export async function withoutStack(t: Test, ...args: Parameters<typeof runKubefault>): Promise<Ended> {

@@ -21,7 +21,7 @@ export function outcomesOf(folder: string, fixtures: Fixtures, isQuick: boolean)
   const resultsOf = ({ check, contract }: Proven): string =>
     JSON.stringify([...fixtures].map(([name, objects]) => judge(check, objects, conditionsOf(contract, name)).result));
   const assertLaws = (proven: Proven): void => {
-    for (const [law, holds] of [...laws(proven, fixtures), ...youngerLaws(proven, fixtures)])
+    for (const [law, holds] of [...laws(proven, fixtures, { isQuick: true }), ...youngerLaws(proven, fixtures)])
       if (!isQuick || /^(pass|fail|na|inconclusive)-/.test(law)) holds();
   };
   // A broken contract would kill every mutant.

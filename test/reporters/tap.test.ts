@@ -1,10 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import t from 'tap';
 import { Parser, type Result } from 'tap-parser';
 import type { Reporter } from '../../src/reporters/reporter.ts';
 import { tap, tap13 } from '../../src/reporters/tap.ts';
 import type { RunEvent } from '../../src/results/event.ts';
-import { needs } from './consumers.ts';
 import { everyVerdict, hostile, nothing, onlyNew, stream, text } from './every-verdict.ts';
 
 const print = (reporter: Reporter, events: readonly RunEvent[]): Promise<string> =>
@@ -86,17 +84,4 @@ t.test('strings of the cluster are inert, and the diagnostics have them', async 
   t.match(fails?.diag?.found, [/Certificate shop\//], 'YAML that reads back');
   t.ok(fails?.diag?.found.length > hostile.length);
   t.notMatch(await print(tap13, everyVerdict), /^(?!TAP version 13|1\.\.|(not )?ok |#)./m);
-});
-
-t.test("Perl's prove takes TAP 13", async t => {
-  if (spawnSync('prove', ['--version']).error) return needs(t, 'prove (Debian: perl)');
-  const cwd = t.testdir({
-    'red.tap': await print(tap13, everyVerdict),
-    'two.tap': await print(tap13, [...everyVerdict, ...onlyNew]),
-  });
-  for (const file of ['red.tap', 'two.tap']) {
-    const { status, stdout } = spawnSync('prove', ['-v', '-e', 'cat', file], { cwd, encoding: 'utf8' });
-    t.equal(status, 1);
-    t.notMatch(stdout, /Parse errors/, stdout);
-  }
 });

@@ -9,7 +9,7 @@ import { toRef } from '../../src/resources/to-ref.ts';
 import { type GapReason, gapReasons } from '../../src/results/gap.ts';
 import type { CheckResult } from '../../src/results/result.ts';
 import type { Threshold } from '../../src/results/severity.ts';
-import type { RunOptions } from '../../src/runner/run.ts';
+import type { RunOptions } from '../../src/runner/run-options.ts';
 import type { AnyCheck } from '../../src/sdk/check.ts';
 import { collectFixture } from '../../src/sources/fixture.ts';
 import type { RawObject } from '../../src/sources/raw-object.ts';

@@ -3,7 +3,7 @@ import { anytime, type Interval } from '../../src/evidence/interval.ts';
 import type { Source } from '../../src/evidence/source.ts';
 import { ConfigMap } from '../../src/resources/config-map.ts';
 import { Service } from '../../src/resources/service.ts';
-import type { Limit } from '../../src/runner/run.ts';
+import type { Limit } from '../../src/runner/run-options.ts';
 import type { AnyCheck } from '../../src/sdk/check.ts';
 import { collectFixture } from '../../src/sources/fixture.ts';
 import { readyNode, runChecks } from './run-checks.ts';

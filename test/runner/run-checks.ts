@@ -1,7 +1,8 @@
 import type { RunEvent } from '../../src/results/event.ts';
 import { plan, type Selection } from '../../src/runner/plan.ts';
 import { register } from '../../src/runner/registry.ts';
-import { type RunOptions, run } from '../../src/runner/run.ts';
+import { run } from '../../src/runner/run.ts';
+import type { RunOptions } from '../../src/runner/run-options.ts';
 import type { AnyCheck } from '../../src/sdk/check.ts';
 import { defaultSettings } from '../../src/sdk/settings.ts';
 

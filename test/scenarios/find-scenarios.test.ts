@@ -53,31 +53,48 @@ t.test('scenarios of a plugin lie in its package, or beside its folder of checks
   t.same(await findScenarios([{ ...plugin, root: join(folder, 'elsewhere/entirely') }]), []);
 });
 
-t.test('a scenario or a check that changes has another digest; its page and its fixtures decide nothing', async t => {
+t.test('only steps and manifests change the digest of a scenario', async t => {
+  const scenario = (title: string, message: string, step: string): string => `import { script } from '../shared.ts';
+export default {
+  title: '${title}',
+  fails: {
+    'acme:storage/full': [{ on: 'Pod a', message: '${message}' }],
+  },
+  ${step}
+};`;
+  const step = "fault: ({ onNode }) => onNode('worker', script),";
   const folder = t.testdir({
-    clusters: { scenarios: { it: { 'scenario.ts': scenarioOf('acme:storage/full'), 'fault.yaml': 'kind: Pod' } } },
-    checks: { storage: { full: { 'check.ts': '', fixtures: { 'fail.yaml': '' } }, other: { 'check.ts': '' } } },
+    clusters: {
+      scenarios: {
+        it: { 'scenario.ts': scenario('It breaks', 'a', step), 'fault.yaml': 'kind: Pod' },
+        'shared.ts': "export { script } from './inner.ts';",
+        'inner.ts': "export const script = 'true';",
+      },
+    },
+    checks: { storage: { full: { 'check.ts': '' } } },
   });
-  const checks = { 'storage/full': {}, 'storage/other': {} };
-  const plugin: any = { name: 'acme', version: '1', sdk: 1, checks, root: join(folder, 'checks') };
-  const seen = new Set<string | undefined>();
-  const digestWith = async (file: string, text: string): Promise<number> => {
-    writeFileSync(join(folder, file), text);
-    seen.add((await findScenarios([plugin]))[0]?.digest);
-    return seen.size;
+  const plugin: any = {
+    name: 'acme',
+    version: '1',
+    sdk: 1,
+    checks: { 'storage/full': {} },
+    root: join(folder, 'checks'),
   };
-  t.equal(await digestWith('clusters/scenarios/it/fault.yaml', 'kind: Node'), 1);
-  t.equal(await digestWith('clusters/scenarios/it/fault.yaml', 'kind: Service'), 2);
-  t.equal(await digestWith('clusters/scenarios/it/healthy.yaml', 'kind: Service'), 3);
-  t.equal(await digestWith('clusters/scenarios/it/steps.ts', '// new'), 4);
-  t.equal(await digestWith('checks/storage/full/check.ts', '// new'), 5);
-  t.equal(await digestWith('checks/storage/full/fixtures/fail.yaml', 'new'), 5);
-  t.equal(await digestWith('checks/storage/full/README.md', 'new'), 5);
-  t.equal(await digestWith('checks/storage/other/check.ts', '// new'), 5);
-  t.equal(await digestWith('clusters/scenarios/shared.ts', 'export const a = 1;'), 5);
-  const sharing = `import { a } from '../shared.ts';\n${scenarioOf('acme:storage/full')}`;
-  t.equal(await digestWith('clusters/scenarios/it/scenario.ts', sharing), 6);
-  t.equal(await digestWith('clusters/scenarios/shared.ts', 'export const a = 2;'), 7);
+  const digest = async (): Promise<string | undefined> => (await findScenarios([plugin]))[0]?.digest;
+  for (const [isChanged, file, text] of [
+    [false, '../../checks/storage/full/check.ts', 'export const a = 1;'],
+    [false, 'it/fault.yaml', '# A comment\n{ kind: Pod }'],
+    [false, 'it/scenario.ts', scenario('Another title', 'b', `// A comment\n  /** Another */\n  ${step}`)],
+    [true, 'it/scenario.ts', scenario('Another title', 'b', step.replace('worker', 'worker2'))],
+    [true, 'it/fault.yaml', 'kind: Service'],
+    [true, 'it/healthy.yaml', 'kind: Service'],
+    [true, 'it/steps.ts', 'export const a = 1;'],
+    [true, 'inner.ts', "export const script = 'false';"],
+  ] as const) {
+    const before = await digest();
+    writeFileSync(join(folder, 'clusters/scenarios', file), text);
+    t.equal((await digest()) !== before, isChanged, `${file}: ${text}`);
+  }
 });
 
 t.test('what is no scenario is refused by its place', async t => {

@@ -1,12 +1,11 @@
 import t from 'tap';
 import { EvidenceReader } from '../../src/evidence/evidence-reader.ts';
 import { Table } from '../../src/evidence/table.ts';
-import { Job } from '../../src/resources/job.ts';
 import { Pod } from '../../src/resources/pod.ts';
-import { ReplicaSet } from '../../src/resources/replica-set.ts';
+import { Job, ReplicaSet } from '../../src/resources/workloads.ts';
+import type { PodController } from '../../src/sdk/pods.ts';
 import { livePodsOf } from '../../src/sdk/pods.ts';
 import type { Reader } from '../../src/sdk/reader.ts';
-import type { PodController } from '../../src/sdk/workloads.ts';
 import { collectFixture } from '../../src/sources/fixture.ts';
 import type { RawObject } from '../../src/sources/raw-object.ts';
 

@@ -1,5 +1,5 @@
 import t from 'tap';
-import type { Deployment } from '../../src/resources/deployment.ts';
+import type { Deployment } from '../../src/resources/workloads.ts';
 import { mayBeUnavailable } from '../../src/sdk/workloads.ts';
 
 type Share = number | string | undefined;

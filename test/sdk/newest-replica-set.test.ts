@@ -1,5 +1,5 @@
 import t from 'tap';
-import type { ReplicaSet } from '../../src/resources/replica-set.ts';
+import type { ReplicaSet } from '../../src/resources/workloads.ts';
 import { newestReplicaSet } from '../../src/sdk/workloads.ts';
 
 const set = (name: string, revision?: string): ReplicaSet => ({

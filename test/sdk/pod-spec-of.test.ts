@@ -1,6 +1,7 @@
 import t from 'tap';
 import type { Pod } from '../../src/resources/pod.ts';
-import { type PodController, podSpecOf } from '../../src/sdk/workloads.ts';
+import type { PodController } from '../../src/sdk/pods.ts';
+import { podSpecOf } from '../../src/sdk/workloads.ts';
 
 const spec = { nodeName: 'worker-1' };
 const of = (object: object): unknown => podSpecOf(object as Pod | PodController);

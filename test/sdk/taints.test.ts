@@ -2,7 +2,7 @@ import t from 'tap';
 import { tolerates } from '../../src/resources/taints.ts';
 import { formatTaint, repellingTaints } from '../../src/sdk/scheduling.ts';
 
-// What the real scheduler says of the same rules is asked in test/live/scheduler.test.ts.
+// What the real scheduler says of the same rules is asked in test/e2e/scheduler.test.ts.
 const taint = { key: 'dedicated', value: 'db', effect: 'NoSchedule' };
 
 t.test('numbers are compared as whole numbers of any size', async t => {

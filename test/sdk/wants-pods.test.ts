@@ -1,5 +1,6 @@
 import t from 'tap';
-import { type PodController, wantsPods } from '../../src/sdk/workloads.ts';
+import type { PodController } from '../../src/sdk/pods.ts';
+import { wantsPods } from '../../src/sdk/workloads.ts';
 
 const wants = (kind: string, spec: object, status: object = {}): boolean =>
   wantsPods({ kind, metadata: { name: 'cart', generation: 2 }, spec, status } as PodController);

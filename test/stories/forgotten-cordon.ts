@@ -24,7 +24,7 @@ spec:
       tolerations: [{ key: node-role.kubernetes.io/control-plane, operator: Exists }]
       containers:
         - name: box
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sleep, '86400']
           volumeMounts: [{ name: data, mountPath: /data }]

@@ -5,8 +5,8 @@
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { packageRoot } from '../../src/package-root.ts';
-import { withKindCluster } from '../live/kind-cluster.ts';
-import { report, runKubefault } from '../live/run-kubefault.ts';
+import { withKindCluster } from '../e2e/kind-cluster.ts';
+import { report, runKubefault } from '../run-kubefault.ts';
 import { stories } from './stories.ts';
 import { stepsOf, tree } from './told.ts';
 

@@ -14,7 +14,7 @@ kind: Pod
 metadata: { name: runner, namespace: team-new }
 spec:
   serviceAccountName: runner
-  containers: [{ name: box, image: 'lab/box:1', imagePullPolicy: IfNotPresent, command: [sleep, '3600'] }]
+  containers: [{ name: box, image: 'busybox:1.35.0', imagePullPolicy: IfNotPresent, command: [sleep, '3600'] }]
 `;
 
 /** The controller manager no longer knows a flag of its manifest: namespaces made since get no CA bundle, and Pods hang. */

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import t from 'tap';
 import { packageRoot } from '../../src/package-root.ts';
-import { report } from '../live/run-kubefault.ts';
+import { report } from '../run-kubefault.ts';
 import { stories } from './stories.ts';
 import { names, tree } from './told.ts';
 

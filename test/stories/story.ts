@@ -1,4 +1,4 @@
-import type { KindCluster } from '../live/kind-cluster.ts';
+import type { KindCluster } from '../e2e/kind-cluster.ts';
 
 /** A fault of a real cluster, with all that follows from it. */
 export interface Story {
@@ -32,7 +32,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: box
-          image: lab/box:1
+          image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
           command: [sh, -c, 'mkdir -p /www && echo ok > /www/index.html && exec httpd -f -p 8080 -h /www']
           ports: [{ name: http, containerPort: 8080 }]

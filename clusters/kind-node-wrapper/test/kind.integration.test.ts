@@ -100,7 +100,8 @@ async function suite(): Promise<void> {
 
     const mine = `lab/${name}:1`;
     const archive = join(temporary, 'own', 'images.tar');
-    await run('docker', ['tag', 'lab/box:1', mine]);
+    await run('tar', ['-cf', archive, '-C', import.meta.dirname, 'owner.js']);
+    await run('docker', ['import', archive, mine]);
     t.teardown(() => run('docker', ['rmi', mine]).catch(() => {}));
     const images = async (): Promise<string> =>
       (await kind.exec(node, ['ctr', '-n', 'k8s.io', 'images', 'list', '-q'])).stdout;
@@ -205,7 +206,7 @@ async function suite(): Promise<void> {
     await refused(t, new Kind({ env }).create({ name, kubeconfig, image }), 'ProviderUnavailable');
     await refused(t, new Kind({ env }).delete(name), 'DeleteFailed');
     await refused(t, new Kind({ env }).sweep(prefix), 'ProviderUnavailable');
-    await refused(t, new Kind({ env }).loadImages(name, ['lab/box:1']), 'ProviderUnavailable');
+    await refused(t, new Kind({ env }).loadImages(name, ['busybox:1.35.0']), 'ProviderUnavailable');
     await nothingIsLeft(t);
   });
 }

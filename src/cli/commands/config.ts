@@ -2,6 +2,7 @@ import { relative } from 'node:path';
 import { type Command, Option } from 'commander';
 import { stringify } from 'yaml';
 import { defaultProfile, defaults } from '../../config/config.ts';
+import { notesOnWaivers } from '../../results/waiver.ts';
 import { type Bundle, type BundleFlags, bundleOptions, loadBundle } from '../load-bundle.ts';
 import { durationOf } from '../options.ts';
 import { planReports } from '../reports.ts';
@@ -28,6 +29,7 @@ export function define(command: Command): void {
         `${waivers.length} waivers`,
         ...(onlyNew && !baseline ? ['failOnNew needs a --baseline'] : []),
       ];
+      for (const note of notesOnWaivers(waivers)) process.stdout.write(`! ${note}\n`);
       process.stdout.write(`✓ ${nameOf(bundle)}: ${about.join(', ')}\n`);
     });
   bundleOptions(command.command('print'))

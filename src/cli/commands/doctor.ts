@@ -72,7 +72,7 @@ async function diagnose(checks: readonly string[], flags: Flags): Promise<Diagno
   else if (flags.owner !== undefined || flags.until !== undefined)
     throw failure('ERR_USAGE', { detail: '--owner and --until fill in --write-waivers <file>', command: 'doctor' });
 
-  const { openAccessReview } = await import('../../sources/access-review.ts');
+  const { openAccessReview } = await import('../../sources/live/access-review.ts');
   const review = await openAccessReview(liveOptions(flags, config, 'doctor', new AbortController().signal));
   try {
     const [identity, answers] = await Promise.all([

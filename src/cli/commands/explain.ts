@@ -8,7 +8,7 @@ import { examine } from '../../runner/examine.ts';
 import { plan, subjectsOf, unknownCheck } from '../../runner/plan.ts';
 import type { Registered } from '../../runner/registry.ts';
 import { trace, unseenSubjects } from '../../runner/trace.ts';
-import { withHistory } from '../../sources/with-history.ts';
+import { withHistory } from '../../sources/recording/with-history.ts';
 import { causesText, explanationText } from '../explanation-text.ts';
 import { listenForSignals } from '../listen.ts';
 import { type Bundle, type BundleFlags, bundleOptions, loadBundle, whyPending } from '../load-bundle.ts';

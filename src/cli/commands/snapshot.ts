@@ -5,6 +5,7 @@ import { stringify } from 'yaml';
 import { defaults } from '../../config/config.ts';
 import { failure, reasonOf } from '../../errors.ts';
 import type { Source } from '../../evidence/source.ts';
+import { destinationOf, writeAtomically } from '../../files/write-atomically.ts';
 import { groupBy } from '../../group-by.ts';
 import { oneLine } from '../../reporters/untrusted.ts';
 import type { ExitCode } from '../../results/event.ts';
@@ -13,8 +14,7 @@ import { Evidence } from '../../runner/collect.ts';
 import { plan } from '../../runner/plan.ts';
 import type { Registered } from '../../runner/registry.ts';
 import { run } from '../../runner/run.ts';
-import type { Manifest } from '../../sources/kubefault-recording.ts';
-import { destinationOf, writeAtomically } from '../../sources/write-atomically.ts';
+import type { Manifest } from '../../sources/recording/kubefault-recording.ts';
 import { plural } from '../../text/plural.ts';
 import { listenForSignals } from '../listen.ts';
 import { type BundleFlags, bundleOptions, loadBundle } from '../load-bundle.ts';
@@ -72,7 +72,7 @@ export function define(command: Command, setExitCode: (exit: number) => void): v
     .command('verify <file>')
     .description('hold a recording of kubefault to its digests')
     .action(async (file: string) => {
-      const { openKubefaultRecording } = await import('../../sources/kubefault-recording-reader.ts');
+      const { openKubefaultRecording } = await import('../../sources/recording/kubefault-recording-reader.ts');
       const { manifest } = await openKubefaultRecording(file);
       process.stdout.write(`${file} is whole: ${plural(manifest.files.length, 'file')}, ${oneLine(manifest.target)}\n`);
       setExitCode(0);
@@ -175,7 +175,7 @@ async function writeFixtures(
 
 /** Prints the number of recorded objects and documents of each kind, with the gaps. */
 async function show(file: string): Promise<ExitCode> {
-  const { openKubefaultRecording } = await import('../../sources/kubefault-recording-reader.ts');
+  const { openKubefaultRecording } = await import('../../sources/recording/kubefault-recording-reader.ts');
   const { manifest } = await openKubefaultRecording(file);
   const { target, from, to, version, allowed, resources, documents } = manifest;
   const documentsByKind = groupBy(documents, ({ document }) => document);

@@ -1,7 +1,7 @@
 import { type Command, Option } from 'commander';
 import { formatRef } from '../../resources/to-ref.ts';
 import type { Finding } from '../../results/result.ts';
-import type { Waiver } from '../../results/waiver.ts';
+import { notesOnWaivers, type Waiver } from '../../results/waiver.ts';
 import { plural } from '../../text/plural.ts';
 import { applyWaivers } from '../../waivers/apply-waivers.ts';
 import { readWaivers } from '../../waivers/read-waivers.ts';
@@ -16,6 +16,7 @@ export function define(command: Command, setExitCode: (exit: number) => void): v
       const waivers = await load(file, flags);
       const complaints = complaintsOf(waivers);
       for (const { on, text } of complaints) process.stdout.write(`✗ ${formatRef(on)} ${text}\n`);
+      for (const note of notesOnWaivers(waivers)) process.stdout.write(`! ${note}\n`);
       if (complaints.length === 0) process.stdout.write(`✓ ${plural(waivers.length, 'waiver')}\n`);
       setExitCode(complaints.length > 0 ? 1 : 0);
     });

@@ -2,7 +2,7 @@ import { Cluster } from '../../resources/cluster.ts';
 import { Event } from '../../resources/event.ts';
 import { Namespace } from '../../resources/namespace.ts';
 import type { Plan } from '../../runner/plan.ts';
-import { listPath } from '../../sources/list-path.ts';
+import { listPath } from '../../sources/live/list-path.ts';
 import { healthFile, listFile, versionFile } from '../../sources/recording/script-recording-format.ts';
 
 /** The largest number of logs that a script records. A run does not read more logs either. */

@@ -180,11 +180,11 @@ ${about}${objects(finding)}${evidence(finding)}</li>`;
 }
 
 /** Lines in one list. */
-const mostLines = 50;
+const maxLines = 50;
 
 /** A list with a title. Undefined: there are no lines. */
 function list(title: string, lines: readonly string[]): Markup | undefined {
   if (lines.length === 0) return undefined;
-  const items = lines.slice(0, mostLines).map(line => markup`<li>${foreign(line)}</li>`);
-  return markup`<p class="list-title">${title}</p><ul>${items}</ul>${leftOut(lines.length - mostLines, 'line')}`;
+  const items = lines.slice(0, maxLines).map(line => markup`<li>${foreign(line)}</li>`);
+  return markup`<p class="list-title">${title}</p><ul>${items}</ul>${leftOut(lines.length - maxLines, 'line')}`;
 }

@@ -8,7 +8,7 @@ import { nameOf, unsettledText, waiverText } from '../wording.ts';
 import { commaSeparated, type Markup, markup, type Piece } from './markup.ts';
 
 /** Lines of evidence that one finding shows. */
-const mostLines = 50;
+const maxLines = 50;
 /** Objects that one line names. */
 const mostNamed = 10;
 
@@ -79,8 +79,8 @@ function objectsRow(title: string, known: readonly Ref[], count: number): Markup
 /** The evidence of a finding as a list. Undefined: there is none. */
 export function evidence({ evidence: lines }: Finding): Markup | undefined {
   if (lines.length === 0) return undefined;
-  const items = lines.slice(0, mostLines).map(line => markup`<li>${foreign(line)}</li>`);
-  const more = lines.length > mostLines && markup`<li>... ${plural(lines.length - mostLines, 'more line')}</li>`;
+  const items = lines.slice(0, maxLines).map(line => markup`<li>${foreign(line)}</li>`);
+  const more = lines.length > maxLines && markup`<li>... ${plural(lines.length - maxLines, 'more line')}</li>`;
   return markup`<ul class="evidence">${items}${more}</ul>`;
 }
 

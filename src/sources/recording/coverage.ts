@@ -4,7 +4,7 @@ import { Lease } from '../../resources/lease.ts';
 import { Node } from '../../resources/node.ts';
 import { type AnyResource, apiVersionOf, groupOf, kindOf } from '../../resources/resource.ts';
 import type { Gap } from '../../results/gap.ts';
-import { nameOfList } from '../list-path.ts';
+import { nameOfList } from '../live/list-path.ts';
 import { isOf, type RawObject } from '../raw-object.ts';
 import { type MissingObjects, missingObjects } from './missing-objects.ts';
 import { isListOf, namespacesOf, type RecordedList } from './recorded-lists.ts';

@@ -1,4 +1,4 @@
-import type { Sink } from '../tar.ts';
+import type { Sink } from '../archive/tar.ts';
 
 /** The log of one container in a recording. */
 export interface RecordedLog {

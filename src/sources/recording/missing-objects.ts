@@ -1,12 +1,11 @@
 import { builtinResources } from '../../resources/builtin-resources.ts';
 import { Event } from '../../resources/event.ts';
-import { Job } from '../../resources/job.ts';
 import { deploymentAbove } from '../../resources/owner-of.ts';
 import { Pod } from '../../resources/pod.ts';
-import { ReplicaSet } from '../../resources/replica-set.ts';
 import { type AnyResource, kindOf, type Links, type Ref } from '../../resources/resource.ts';
 import { formatRef, toRef } from '../../resources/to-ref.ts';
 import type { KubeObject } from '../../resources/wire.ts';
+import { Job, ReplicaSet } from '../../resources/workloads.ts';
 import type { RawObject } from '../raw-object.ts';
 
 /** Objects that are not in a recording, although another recorded object shows that they exist. */

@@ -6,8 +6,8 @@ import { type FileLog, isError } from '../../files/kubectl-output.ts';
 import type { FileContent } from '../../files/read-documents.ts';
 import { redact } from '../../redaction/redact.ts';
 import type { AnyResource } from '../../resources/resource.ts';
+import type { Sink } from '../archive/tar.ts';
 import { isOf, type RawObject } from '../raw-object.ts';
-import type { Sink } from '../tar.ts';
 import { PodLogFile } from './logs.ts';
 import type { RecordingFiles } from './recording-files.ts';
 

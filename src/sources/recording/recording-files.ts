@@ -6,8 +6,8 @@ import { Header } from 'tar';
 import { failure, KubefaultError, reasonOf } from '../../errors.ts';
 import { sizeProblem, unpack } from '../../files/unpack.ts';
 import { groupBy } from '../../group-by.ts';
-import { readTar, type Sink } from '../tar.ts';
-import { readZip } from '../zip.ts';
+import { readTar, type Sink } from '../archive/tar.ts';
+import { readZip } from '../archive/zip.ts';
 
 /** The files of a recording: a directory, an archive or a single file. Archives are never unpacked to disk. */
 export interface RecordingFiles {

@@ -2,7 +2,7 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { parse, parseAllDocuments } from 'yaml';
-import type { Ended } from '../../live/run-kubefault.ts';
+import type { Ended } from '../../run-kubefault.ts';
 import { kubeconfigFor } from '../../sources/kubeconfig-for.ts';
 import { type Handler, serve } from '../../sources/serve.ts';
 import { withoutStack } from '../without-stack.ts';

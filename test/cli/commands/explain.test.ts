@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import builtin from '../../../checks/index.ts';
 import { packageRoot } from '../../../src/package-root.ts';
-import { runKubefault } from '../../live/run-kubefault.ts';
+import { runKubefault } from '../../run-kubefault.ts';
 import { withoutStack } from '../without-stack.ts';
 
 t.test('the page of a check is printed, without the marks of its generator', async t => {

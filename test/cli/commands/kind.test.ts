@@ -1,7 +1,7 @@
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import t, { type Test } from 'tap';
-import { type Ended, runKubefault } from '../../live/run-kubefault.ts';
+import { type Ended, runKubefault } from '../../run-kubefault.ts';
 
 /** Stands in for kind: writes down what it was asked for, and knows one cluster. */
 const kind = `#!/bin/sh

@@ -115,7 +115,7 @@ t.test('--resource writes a whole package, which works at once', async t => {
   // The package finds kubefault as an installed package does.
   mkdirSync(join(cwd, 'node_modules'));
   symlinkSync(packageRoot, join(cwd, 'node_modules/kubefault'));
-  const compiled = spawnSync('env', ['-u', 'NODE_OPTIONS', process.execPath, compiler, '-p', cwd], {
+  const compiled = spawnSync(process.execPath, [compiler, '-p', cwd], {
     encoding: 'utf8',
   });
   t.equal(compiled.stdout, '');

@@ -33,7 +33,7 @@ t.test('for namespaces there is a Role in each, and a ClusterRole for what has n
 });
 
 t.test('documents are granted by what they need, where they are', async t => {
-  const folder = join(packageRoot, 'test/live/readers/checks');
+  const folder = join(packageRoot, 'test/e2e/readers/checks');
   const args = ['rbac', '--no-config', '--plugin', folder, 'local:*/*'];
   const rulesOf = async (...more: string[]): Promise<any> =>
     parse((await withoutStack(t, [...args, ...more])).stdout).rules;

@@ -5,12 +5,12 @@ import { PodLog } from '../../../src/documents/pod-log.ts';
 import type { DocumentAnswer } from '../../../src/evidence/document-table.ts';
 import type { Source } from '../../../src/evidence/source.ts';
 import { ConfigMap } from '../../../src/resources/config-map.ts';
-import { DaemonSet } from '../../../src/resources/daemon-set.ts';
 import { Node } from '../../../src/resources/node.ts';
 import { Pod } from '../../../src/resources/pod.ts';
 import type { AnyResource } from '../../../src/resources/resource.ts';
 import { Service } from '../../../src/resources/service.ts';
-import { openSnapshot } from '../../../src/sources/snapshot.ts';
+import { DaemonSet } from '../../../src/resources/workloads.ts';
+import { openSnapshot } from '../../../src/sources/recording/snapshot.ts';
 import { archive, directory, type Files, forms } from './trees.ts';
 
 const initial = ['default', 'kube-node-lease', 'kube-public', 'kube-system'];

@@ -1,7 +1,7 @@
 import builtin from '../../../checks/index.ts';
 import type { CheckResult } from '../../../src/results/result.ts';
 import { parseOptions } from '../../../src/runner/parse-options.ts';
-import { openSnapshot } from '../../../src/sources/snapshot.ts';
+import { openSnapshot } from '../../../src/sources/recording/snapshot.ts';
 import { runChecks } from '../../runner/run-checks.ts';
 
 export interface Examination {

@@ -1,11 +1,11 @@
 import t from 'tap';
 import { PodLog } from '../../../src/documents/pod-log.ts';
 import type { Source } from '../../../src/evidence/source.ts';
-import { Deployment } from '../../../src/resources/deployment.ts';
 import { Node } from '../../../src/resources/node.ts';
 import { Pod } from '../../../src/resources/pod.ts';
 import type { AnyResource } from '../../../src/resources/resource.ts';
-import { openSnapshot } from '../../../src/sources/snapshot.ts';
+import { Deployment } from '../../../src/resources/workloads.ts';
+import { openSnapshot } from '../../../src/sources/recording/snapshot.ts';
 import { directory, forms } from './trees.ts';
 
 const pods = (namespace: string, ...names: string[]): string =>

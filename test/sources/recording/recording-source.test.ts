@@ -13,8 +13,8 @@ import { Pod } from '../../../src/resources/pod.ts';
 import { type AnyResource, defineResource, type Ref } from '../../../src/resources/resource.ts';
 import { Service } from '../../../src/resources/service.ts';
 import type { Gap } from '../../../src/results/gap.ts';
-import { openSnapshot } from '../../../src/sources/snapshot.ts';
-import { report } from '../../live/run-kubefault.ts';
+import { openSnapshot } from '../../../src/sources/recording/snapshot.ts';
+import { report } from '../../run-kubefault.ts';
 import { directory, type Files } from './trees.ts';
 
 const mask = '***HIDDEN***';

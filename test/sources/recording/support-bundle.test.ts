@@ -12,7 +12,7 @@ import { Pod } from '../../../src/resources/pod.ts';
 import { type AnyResource, defineResource } from '../../../src/resources/resource.ts';
 import { Service } from '../../../src/resources/service.ts';
 import { ValidatingWebhookConfiguration } from '../../../src/resources/validating-webhook-configuration.ts';
-import { openSnapshot } from '../../../src/sources/snapshot.ts';
+import { openSnapshot } from '../../../src/sources/recording/snapshot.ts';
 import { archive, directory, type Files, forms } from './trees.ts';
 
 const initial = ['default', 'kube-node-lease', 'kube-public', 'kube-system'];

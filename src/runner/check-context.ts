@@ -1,0 +1,60 @@
+import type { ExaminationReads } from '../evidence/evidence-reader.ts';
+import { isOlder } from '../evidence/interval.ts';
+import { parseDuration } from '../text/duration.ts';
+import type { ObjectFinding } from './examination.ts';
+
+import type { ExamineOptions } from './examine-options.ts';
+import type { AnyCircumstances, FindingBuilder } from './finding-builder.ts';
+import { Misuse, type Subject, Undecided } from './subject.ts';
+
+/**
+ * Creates the second argument of `examine`: see `Context` of the SDK. One context serves all subjects, because a large
+ * cluster has millions of examinations. `current` returns the subject that is being examined.
+ */
+export const contextOf = (
+  reader: object,
+  reads: ExaminationReads,
+  findings: FindingBuilder,
+  { options, settings }: ExamineOptions,
+  current: () => Subject,
+): object =>
+  Object.freeze({
+    ...reader,
+    options,
+    settings,
+
+    get absent() {
+      return current().absent;
+    },
+
+    report(message: string, data: ObjectFinding['data'], at: AnyCircumstances = {}): void {
+      const subject = current();
+      const finding = findings.ofReport(subject, message, data, at);
+      subject.reports ??= [];
+      subject.reports.push({ finding, findRelated: typeof at.related === 'function' ? at.related : undefined });
+    },
+
+    skip(reason: string): void {
+      current().skipped = reason;
+    },
+
+    cannotTell(reason: string, when?: { readonly since: string; readonly grace: AnyCircumstances['grace'] }): void {
+      current().noteUndecided(reason, when && Date.parse(when.since) + findings.graceOf(when.grace));
+    },
+
+    older(timestamp: string, than: string | number): boolean {
+      const limit = typeof than === 'number' ? than : parseDuration(than);
+      if (limit === undefined || Number.isNaN(limit))
+        throw new Misuse(`older() needs a duration such as "90s", found ${than}`);
+      const { now } = reads;
+      const answer = isOlder(timestamp, limit, now);
+      if (answer !== undefined) return answer;
+      const reachesLimit = Date.parse(timestamp) + limit;
+      const reason = Number.isNaN(reachesLimit)
+        ? 'a timestamp is not RFC 3339'
+        : 'an age is too close to its threshold to decide. For a recording, set its exact time with --captured-at';
+      // If the time is known, the age passed its limit while the evidence was read. Another look can decide.
+      current().noteUndecided(reason, Number.isFinite(now.to - now.from) ? reachesLimit : undefined);
+      throw new Undecided(reason);
+    },
+  });

@@ -1,0 +1,58 @@
+import { failure } from '../../errors.ts';
+import type { Interval } from '../../evidence/interval.ts';
+import { ApiClient, type ClientOptions } from './api-client.ts';
+import { ApiFailure } from './api-failure.ts';
+import { type Connection, loadConnection } from './connection.ts';
+import type { KubeconfigOptions } from './kubeconfig.ts';
+
+/** A client whose API server has answered. */
+export interface OpenedClient extends Pick<Connection, 'server' | 'context'> {
+  readonly client: ApiClient;
+  /** The version of the API server: `v1.34.3`. */
+  readonly version: string;
+  /** When the API server answered, by its own clock. */
+  readonly at: Interval;
+}
+
+/**
+ * Connects to the cluster of a kubeconfig and asks for its version.
+ *
+ * @throws KubefaultError if there is no answer, if the credentials are refused, or if the server is no Kubernetes
+ */
+export async function openClient(options: KubeconfigOptions & ClientOptions): Promise<OpenedClient> {
+  const connection = loadConnection(options);
+  const client = new ApiClient(connection, options);
+  try {
+    const { server, context } = connection;
+    return { client, server, context, ...(await askVersion(client, connection)) };
+  } catch (error) {
+    await client.close();
+    throw error;
+  }
+}
+
+/** Asks for the version of the API server. A failure here means that the cluster cannot be read at all. */
+async function askVersion(
+  client: ApiClient,
+  { server, context, proxy }: Connection,
+): Promise<Pick<OpenedClient, 'version' | 'at'>> {
+  try {
+    const { json, at } = await client.getJson('/version');
+    const version = (json as { gitVersion?: unknown } | null)?.gitVersion;
+    if (typeof version === 'string') return { version, at };
+    throw failure('ERR_NO_CLUSTER', { server, context, found: 'JSON without it' });
+  } catch (error) {
+    if (!(error instanceof ApiFailure)) throw error;
+    if (error.status === 401) throw failure('ERR_UNAUTHENTICATED', { server, context });
+    // Some server answered, but not as Kubernetes does. With status 200, the answer was no JSON.
+    if (error.status !== undefined)
+      throw failure('ERR_NO_CLUSTER', {
+        server,
+        context,
+        found: error.status === 200 ? error.message.replace(/^.*found /, '') : `status ${error.status}`,
+      });
+    // The URL of the proxy can contain a password. The host cannot.
+    const through = proxy === undefined ? '' : ` (through the proxy ${new URL(proxy).host})`;
+    throw failure('ERR_UNREACHABLE', { server, context, reason: `${error.message}${through}` });
+  }
+}

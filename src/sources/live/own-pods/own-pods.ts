@@ -1,0 +1,185 @@
+import { randomBytes } from 'node:crypto';
+import { readFile } from 'node:fs/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { namespaceManifest } from '../../../access/own-namespaces.ts';
+import { type OwnNamespace, ownNamespaces } from '../../../documents/permission.ts';
+import type { Node } from '../../../resources/node.ts';
+import type { Pod } from '../../../resources/pod.ts';
+import type { RawObject } from '../../raw-object.ts';
+import type { ApiClient } from '../api-client.ts';
+import { ApiFailure, abortFailure } from '../api-failure.ts';
+import { imageFor } from './image-for.ts';
+import { jobManifest, type OwnPod, ofRun, podTemplate, selectorOfPod } from './manifests.ts';
+import { ProberConnection } from './prober-connection.ts';
+
+/** The time in which a Pod must run, in milliseconds. The Node may have to pull the image. */
+const startTimeout = 60_000;
+/** The time for removing everything at the end, in milliseconds. */
+const cleanupTimeout = 10_000;
+/** The pause between two looks at an object, in milliseconds. */
+const pause = 250;
+
+export interface OwnPodsOptions {
+  /** The image of the Pods. Undefined: on kind, the image of kubefault. */
+  readonly image: string | undefined;
+  readonly signal: AbortSignal;
+}
+
+/** A kind of Pods. A Node has at most one Pod of each kind. */
+export interface PodKind extends Pick<OwnPod, 'spec' | 'container'> {
+  readonly name: string;
+  /** Calls a function of `prober.ts`. */
+  readonly call: string;
+}
+
+/** A Pod that runs and answers. */
+export interface RunningPod {
+  readonly connection: ProberConnection;
+  readonly address: string;
+  readonly job: RawObject;
+}
+
+/**
+ * Starts Pods of kubefault in a namespace of their own. The Pods end with this process, and `close` removes them with the
+ * namespace.
+ */
+export class OwnPods {
+  readonly #client: ApiClient;
+  readonly #namespace: OwnNamespace;
+  readonly #options: OwnPodsOptions;
+  readonly #run = randomBytes(4).toString('hex');
+  /** The names of all Jobs of this run. */
+  readonly #jobs: string[] = [];
+  /** The Pods whose connection has not ended, by Node and kind. */
+  readonly #running = new Map<string, Promise<RunningPod>>();
+  #image = '';
+  #program = '';
+  #described = 0;
+
+  constructor(client: ApiClient, namespace: OwnNamespace, options: OwnPodsOptions) {
+    this.#client = client;
+    this.#namespace = namespace;
+    this.#options = options;
+  }
+
+  /**
+   * Finds the image, creates the namespace, and asks the server whether a Pod may start there.
+   *
+   * @throws ApiFailure
+   */
+  async prepare(nodes: readonly Node[], kind: PodKind): Promise<void> {
+    this.#image = await imageFor(nodes, this.#options.image, this.#options.signal);
+    this.#program = await readFile(new URL('./prober.js', import.meta.url), 'utf8');
+    const namespace = namespaceManifest(this.#namespace, ofRun);
+    const template = podTemplate(this.#describe(nodes[0]?.metadata.name ?? '', kind));
+    const pod = { ...template, apiVersion: 'v1', kind: 'Pod', metadata: { ...template.metadata, name: 'test' } };
+    const deadline = Date.now() + startTimeout;
+    for (;;) {
+      await this.#client.create('/api/v1/namespaces', namespace);
+      // A Job does not say why its Pod was refused. So the same Pod is tried first, without creating it.
+      const { status, json } = await this.#client.create(`${this.#path()}/pods?dryRun=All`, pod);
+      const { message = '' } = json as { readonly message?: string };
+      if (status < 300 || /does not support dry run/.test(message)) return;
+      // An earlier run may have just ended, and a new namespace gets its ServiceAccount within a second.
+      const isPassing = /being terminated|serviceaccount "default" not found/.test(message);
+      if (!isPassing || Date.now() > deadline) throw this.#refused('a Pod', message);
+      await this.#wait();
+    }
+  }
+
+  /**
+   * Returns the Pod of a kind on a Node. If there is none, or if its connection has ended, a Pod starts. `beforeStart`
+   * creates what belongs to the Pod.
+   *
+   * @throws ApiFailure
+   */
+  podOn(node: string, kind: PodKind, beforeStart?: (job: RawObject) => Promise<unknown>): Promise<RunningPod> {
+    const key = `${kind.name} ${node}`;
+    const forget = (): boolean => this.#running.delete(key);
+    const running = this.#running.get(key) ?? this.#start(node, kind, beforeStart);
+    this.#running.set(key, running);
+    running.then(({ connection }) => connection.ended.then(forget), forget);
+    return running;
+  }
+
+  async #start(node: string, kind: PodKind, beforeStart?: (job: RawObject) => Promise<unknown>): Promise<RunningPod> {
+    const pod = this.#describe(node, kind);
+    this.#jobs.push(pod.name);
+    const job = await this.create('batch/v1', 'jobs', jobManifest(pod));
+    await beforeStart?.(job);
+    const { name, address } = await this.#waitFor(pod);
+    const at = { namespace: this.#namespace, pod: name };
+    return { connection: await ProberConnection.open(this.#client, at), address, job };
+  }
+
+  /**
+   * Creates an object in the namespace.
+   *
+   * @throws ApiFailure if the server refuses the object
+   */
+  async create(apiVersion: string, plural: string, object: RawObject): Promise<RawObject> {
+    const { status, json } = await this.#client.create(`${this.#path(apiVersion)}/${plural}`, object);
+    if (status === 201) return json as RawObject;
+    const { message = `status ${status}` } = json as { readonly message?: string };
+    throw this.#refused(`a ${object.kind}`, message);
+  }
+
+  /** Ends all Pods and removes what this run created. If this fails, the Jobs are deleted by themselves. */
+  async close(): Promise<void> {
+    const signal = AbortSignal.timeout(cleanupTimeout);
+    const jobs = this.#jobs.map(name => `${this.#path('batch/v1')}/jobs/${name}`);
+    await Promise.all(jobs.map(path => this.#client.delete(path, signal).catch(() => {})));
+    await this.#deleteNamespace(signal).catch(() => {});
+  }
+
+  /** The path of the namespace in one version of the API. */
+  #path(apiVersion = 'v1'): string {
+    return `/${apiVersion.includes('/') ? 'apis' : 'api'}/${apiVersion}/namespaces/${this.#namespace}`;
+  }
+
+  #refused(what: string, message: string): ApiFailure {
+    const capability = ownNamespaces[this.#namespace] === 'privileged' ? 'node-access,privileged-pods' : 'probe';
+    const remedy = `kubefault rbac --allow ${capability} prints the namespace and the role that the Pods need`;
+    return new ApiFailure('forbidden', `${what} of kubefault is refused: ${message}`, { remedy });
+  }
+
+  #describe(node: string, { call, spec, container }: PodKind): OwnPod {
+    const name = `kubefault-${this.#run}-${++this.#described}`;
+    return { name, node, image: this.#image, program: `${this.#program}\n${call}`, spec, container };
+  }
+
+  /** Waits until the container of the Pod runs. */
+  async #waitFor({ name, node }: OwnPod): Promise<{ readonly name: string; readonly address: string }> {
+    const deadline = Date.now() + startTimeout;
+    for (;;) {
+      const { json } = await this.#client.getJson(`${this.#path()}/pods?labelSelector=${selectorOfPod(name)}`);
+      const [pod] = (json as { readonly items: readonly Pod[] }).items;
+      const { phase, podIP, containerStatuses = [], message, reason } = pod?.status ?? {};
+      const { running, waiting } = containerStatuses[0]?.state ?? {};
+      if (pod && running && podIP) return { name: pod.metadata.name, address: podIP };
+      const isHopeless = phase === 'Failed' || /Image|Config|CreateContainer/.test(waiting?.reason ?? '');
+      const found = [waiting?.reason, waiting?.message, reason, message].filter(Boolean).join(': ') || phase;
+      if (isHopeless || Date.now() > deadline)
+        throw new ApiFailure('not-served', `the Pod on Node ${node} does not start: ${found ?? 'no Pod was created'}`);
+      await this.#wait();
+    }
+  }
+
+  async #wait(): Promise<void> {
+    const { signal } = this.#options;
+    await sleep(pause, undefined, { signal }).catch(() => {
+      throw abortFailure(signal);
+    });
+  }
+
+  /** Deletes the namespace if a run created it and no other run uses it. */
+  async #deleteNamespace(signal: AbortSignal): Promise<void> {
+    const read = async (path: string): Promise<RawObject> =>
+      (await this.#client.getJson(path, undefined, { signal })).json as RawObject;
+    const { metadata } = await read(this.#path());
+    const isOfRun = Object.entries(ofRun).every(([label, value]) => metadata?.labels?.[label] === value);
+    const { items } = (await read(`${this.#path('batch/v1')}/jobs`)) as { readonly items?: readonly RawObject[] };
+    const isUsed = items?.some(job => !this.#jobs.includes(String(job.metadata?.name)));
+    if (isOfRun && !isUsed) await this.#client.delete(this.#path(), signal);
+  }
+}

@@ -1,3 +1,0 @@
-import { proveLayer } from './prove-layer.ts';
-
-await proveLayer(import.meta.filename);

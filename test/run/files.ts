@@ -1,0 +1,12 @@
+/** Runs several test files in one process, one after another. Loading tap and kubefault takes longer than most files. */
+import { pathToFileURL } from 'node:url';
+import t from 'tap';
+
+// Programs that a test starts would write their coverage too, and that doubles their time.
+delete process.env['NODE_V8_COVERAGE'];
+
+for (const file of process.argv.slice(2)) {
+  await import(pathToFileURL(file).href);
+  // tap starts this test when all tests of the file have ended.
+  await t.test(`end of ${file}`, async () => {});
+}
