@@ -1,17 +1,32 @@
-# Every scenario on the published node images of the supported minors: nightly, and when a scenario or a check changes.
+# Every scenario on the published node images of the supported minors: nightly, and when a scenario changes.
 name: scenarios
 on:
   schedule:
     - cron: '17 3 * * *'
   workflow_dispatch:
   pull_request:
-    paths: ['checks/**/check.ts', 'clusters/**', 'src/scenarios/**']
+    paths: ['clusters/**', 'src/scenarios/**']
 permissions:
   contents: read
 concurrency:
   group: ${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: true
 jobs:
+  contracts:
+    if: github.event_name != 'pull_request'
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: '20'
+          cache: npm
+      - run: npm ci
+      - name: Try every reason for every gap
+        run: npx kubefault verify
+      - run: npm run mutations -- --sample 1000 --seed "$GITHUB_RUN_NUMBER"
   scenarios:
     runs-on: ubuntu-24.04
     timeout-minutes: 180
@@ -22,7 +37,6 @@ jobs:
         kubernetes: [v1.35.0, v1.34.3, v1.33.7, v1.32.11]
     env:
       KIND: v0.31.0
-      BOX: busybox:1.37.0
     steps:
       - uses: actions/checkout@v5
         with:
@@ -36,16 +50,14 @@ jobs:
         run: go install "sigs.k8s.io/kind@$KIND" && echo "$(go env GOPATH)/bin" >> "$GITHUB_PATH"
       - name: Make room for several nodes
         run: sudo sysctl fs.inotify.max_user_instances=1024 fs.inotify.max_user_watches=1048576
-      - name: Bring the image of the scenarios
-        run: docker pull "$BOX" && docker tag "$BOX" lab/box:1
       - run: npm ci && npm run build
       - name: Break clusters
         env:
           IMAGE: kindest/node:${{ matrix.kubernetes }}
-          # A change is held to what it touches; the night to everything.
+          # A pull request runs the scenarios that it changes. The nightly run has all scenarios.
           SINCE: ${{ github.event_name == 'pull_request' && github.event.pull_request.base.sha || '' }}
         run: |
-          node dist/src/cli/main.js scenario run --no-config --grace 0s --together 8 --image "$IMAGE" --load lab/box:1 \
+          node dist/src/cli/main.js scenario run --no-config --grace 0s --together 8 --image "$IMAGE" --probe-image node:22-slim \
             ${SINCE:+--changed "$SINCE"} --markdown matrix.md --json matrix.json
       - if: always()
         run: if [ -f matrix.md ]; then cat matrix.md >> "$GITHUB_STEP_SUMMARY"; fi

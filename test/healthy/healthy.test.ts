@@ -1,4 +1,10 @@
+import { join } from 'node:path';
 import t from 'tap';
+import type { AnyObject } from '../../src/evidence/table.ts';
+import { packageRoot } from '../../src/package-root.ts';
+import { ClusterRole, ClusterRoleBinding, EndpointSlice, Role, RoleBinding } from '../../src/resources/index.ts';
+import { formatRef, toRef } from '../../src/resources/to-ref.ts';
+import { openSnapshot } from '../../src/sources/recording/snapshot.ts';
 import builtin from '../../checks/index.ts';
 import type { Source } from '../../src/evidence/source.ts';
 import type { Profile } from '../../src/results/event.ts';
@@ -28,14 +34,30 @@ const answers: Readonly<Record<string, object>> = {
   },
 };
 
+/** An API server creates some objects itself. This recording has them from a real API server. */
+const recording = await openSnapshot({ path: join(packageRoot, 'clusters/scenarios/selector-typo/recording.tar.gz') });
+const ofApiServer = new Map<string, readonly AnyObject[]>();
+for (const resource of [ClusterRole, ClusterRoleBinding, Role, RoleBinding, EndpointSlice]) {
+  const { objects } = await recording.collect(resource, { keeps: new Set() });
+  const isOfApiServer = ({ metadata }: AnyObject): boolean =>
+    metadata.name === 'kubernetes' || metadata.labels?.['kubernetes.io/bootstrapping'] === 'rbac-defaults';
+  ofApiServer.set(resource.id, objects.filter(isOfApiServer));
+}
+
 /** The objects as a cluster without events, whose API server is healthy. */
 function sourceOf(objects: readonly any[]): Source {
+  const source = fixture([{ kind: 'Cluster', metadata: { name: 'cluster' }, version }, ...objects]);
+  const collect: Source['collect'] = async (resource, request) => {
+    const list = await source.collect(resource, request);
+    const all = [...(ofApiServer.get(resource.id) ?? []), ...list.objects];
+    return { ...list, objects: [...new Map(all.map(object => [formatRef(toRef(object)), object])).values()] };
+  };
   const read: Source['read'] = request => {
     const { document, key } = request;
     const answer = answers[document.id];
     return fixture(answer ? [{ kind: 'Document', document: document.id, key, ...answer }] : []).read(request);
   };
-  return { ...fixture([{ kind: 'Cluster', metadata: { name: 'cluster' }, version }, ...objects]), read };
+  return { ...source, collect, read };
 }
 
 async function examine({ build }: ClusterKind, profile: Profile, fault?: Fault): Promise<any> {

@@ -72,7 +72,7 @@ const wrong: readonly [string, any, any, RegExp][] = [
       results: [root, effect, result('node/not-ready', finding('c', 'w', 'no', 'Node'))],
       causes: [cause('a', 'b'), cause('c')],
     },
-    /found beside it: node\/not-ready Node w no: no of w/,
+    /unexpected: node\/not-ready Node w no: no of w/,
   ],
   [
     'a second object of a named check',
@@ -84,21 +84,21 @@ const wrong: readonly [string, any, any, RegExp][] = [
       ],
       causes: [cause('a', 'b'), cause('d')],
     },
-    /found beside it: service\/selector-matches-no-pods Service shop\/web/,
+    /unexpected: service\/selector-matches-no-pods Service shop\/web/,
   ],
   [
     'the effect leads',
     { fails },
     { ...asExpected, causes: [cause('b', 'a')] },
-    /selector-matches-no-pods .* has to lead, and service\/no-ready-endpoints .* does/,
+    /first cause service\/selector-matches-no-pods .*, found service\/no-ready-endpoints/,
   ],
   [
     'the effect stands apart',
     { fails },
     { ...asExpected, causes: [cause('a'), cause('b')] },
-    /no-ready-endpoints .* has to follow from/,
+    /does not explain service\/no-ready-endpoints/,
   ],
-  ['no causes at all', { fails }, { ...asExpected, causes: [] }, /has to lead, and nothing does/],
+  ['no causes at all', { fails }, { ...asExpected, causes: [] }, /first cause .*, found nothing/],
 ];
 for (const [name, scenario, seen, pattern] of wrong)
   t.test(name, async t => {

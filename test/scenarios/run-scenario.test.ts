@@ -114,7 +114,7 @@ t.test('what goes otherwise says in which phase and what was there', async t => 
       { blind: true },
       w => ({ fault: w.breaks, repair: w.mends }),
       'healthy',
-      /could not be judged: connection refused/,
+      /could not be examined: connection refused/,
     ],
   ];
   for (const [title, options, scenario, phase, problem] of cases) {

@@ -59,7 +59,7 @@ function machine(t: Test, { refuses = '', meet = 0 } = {}): any {
   const run = async (scenarios: readonly any[], more: object = {}): Promise<readonly string[]> => {
     broken = '';
     const options = {
-      kind: { withCluster, kubectl },
+      kind: { withCluster, kubectl, nodes: async () => [] },
       runChecks: look,
       within: 0,
       registered: [],

@@ -54,7 +54,7 @@ t.test('a finding that follows from a fault of somebody else has not come about 
   const causes: any = [{ finding: '1', explains: [{ finding: '2' }], possibly: [] }];
   const fails = { 'service/a': [{ on: 'Service mine/cart', message: 'no' }] };
   t.match(disagreements({ fails }, 'kind', withoutOthers({ results, causes }, others)), [
-    /has to lead, and nothing does/,
+    /first cause .*, found nothing/,
   ]);
 });
 

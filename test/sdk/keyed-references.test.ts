@@ -15,7 +15,7 @@ t.test('environment: a key each, or the whole object', async t => {
       optional: false,
       users: ['cart'],
       volume: undefined,
-      place: 'variable LOG_LEVEL of container cart',
+      place: 'environment variable LOG_LEVEL of container cart',
     },
     {
       name: 'cart-env',

@@ -1,6 +1,6 @@
 import { defineResource, type Metadata } from 'kubefault/resources';
 
-/** The members that the checks read. */
+/** The fields that the checks read. */
 export interface Backup {
   readonly kind: 'Backup';
   readonly apiVersion: string;

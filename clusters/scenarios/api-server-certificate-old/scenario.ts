@@ -28,7 +28,7 @@ cat certificate > ${pki}/apiserver.crt
 `;
 
 export default defineScenario({
-  title: 'The certificate of the API server ends in a few days',
+  title: 'The certificate of the API server expires in a few days',
   fails: { 'access/api-server-cert-expiring': [{ on: 'Cluster cluster', message: 'endsSoon' }] },
   // The API server reads a changed certificate within a minute, without a restart.
   fault: ({ onNode }) => onNode('control-plane', age),

@@ -16,7 +16,7 @@ cat certificate > ${pki}/apiserver.crt
 `;
 
 export default defineScenario({
-  title: 'The certificate of the API server lacks the address that Pods use',
+  title: 'The certificate of the API server lacks the ClusterIP of Service kubernetes',
   fails: { 'access/api-server-cert-untrusted': [{ on: 'Cluster cluster', message: 'otherAddresses' }] },
   // The API server reads a changed certificate within a minute, without a restart. Open connections of Pods stay.
   fault: ({ onNode }) => onNode('control-plane', forget),

@@ -16,7 +16,7 @@ const restarted = async ({ name, kubectl, eventually }: BrokenCluster, hasFlag: 
 };
 
 export default defineScenario({
-  title: 'The API server does not correct its endpoints, and one of them leads to a worker',
+  title: 'The API server does not reconcile its endpoints, and a stale endpoint targets a worker',
   fails: {
     'control-plane/kubernetes-service-endpoints-stale': [{ on: 'Service default/kubernetes', message: 'stale' }],
   },

@@ -5,7 +5,7 @@ const manifests = '/etc/kubernetes/manifests';
 const flag = '--etcd-readycheck-timeout=1ns';
 
 export default defineScenario({
-  title: 'The API server gives etcd too little time to answer, and never says that it is ready',
+  title: 'The etcd timeout of the API server is too short, so /readyz always fails',
   fails: {
     'etcd/api-server-cannot-reach-etcd': [{ on: 'Cluster cluster', message: 'unusable' }],
     'control-plane/api-server-not-ready': [{ on: 'Cluster cluster', message: 'checkFails' }],

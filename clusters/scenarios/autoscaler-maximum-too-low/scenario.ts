@@ -4,7 +4,7 @@ import { defineScenario } from 'kubefault/testing';
 const metric = 'orders.external.metrics.k8s.io';
 
 export default defineScenario({
-  title: 'A HorizontalPodAutoscaler may create only two Pods, and the load asks for ten',
+  title: 'A HorizontalPodAutoscaler has maxReplicas 2, and the load needs ten Pods',
   fails: {
     'capacity/hpa-at-max': [{ on: 'HorizontalPodAutoscaler autoscaler-maximum-too-low/cart', message: 'atMaximum' }],
   },

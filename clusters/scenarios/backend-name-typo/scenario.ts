@@ -1,7 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'A program is told the name of a backend with a typo, and ends because it cannot resolve it',
+  title: 'The hostname of a backend has a typo, and its client exits because the name does not resolve',
   fails: {
     'config/dependency-name-unresolvable': [{ on: 'Deployment backend-name-typo/cart', message: 'unresolved' }],
     'workload/crash-loop-back-off': [{ on: 'Deployment backend-name-typo/cart', message: 'backOff' }],

@@ -3,7 +3,7 @@ import { defineScenario } from 'kubefault/testing';
 const file = '/etc/containerd/config.toml';
 
 export default defineScenario({
-  title: 'The container runtime of a worker is set to another cgroup driver than the kubelet',
+  title: 'The container runtime and the kubelet of a worker have different cgroup drivers',
   fails: { 'node/cgroup-driver-mismatch': [{ on: 'Node <worker>', message: 'different' }] },
   allow: ['node-access'],
   fault: ({ onNode }) => onNode('worker', `sed -i.saved 's/SystemdCgroup = true/SystemdCgroup = false/' ${file}`),

@@ -27,7 +27,7 @@ async function restartScheduler({ name, kubectl, onNode, eventually }: BrokenClu
 }
 
 export default defineScenario({
-  title: 'The client certificate of the scheduler has ended',
+  title: 'The client certificate of the scheduler has expired',
   fails: {
     'access/cluster-certs-expiring': [{ on: 'Node <control-plane>', message: 'ended' }],
     'control-plane/component-error-logs': [

@@ -1,7 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'A client has the port of the Pods in its settings, in place of the port of their Service',
+  title: 'A client is configured with the targetPort of a Service instead of its port',
   fails: {
     'config/dependency-port-mismatch': [{ on: 'Deployment client-port-typo/cart', message: 'unserved' }],
   },

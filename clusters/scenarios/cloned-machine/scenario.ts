@@ -11,7 +11,7 @@ const withoutRestart = ({ name, kubectl, eventually }: BrokenCluster): Promise<v
 };
 
 export default defineScenario({
-  title: 'Two workers are clones of one machine, and have its id',
+  title: 'Two workers are clones of one machine, and have the same machineID',
   fails: {
     'node/duplicate-machine-id': [
       { on: 'Node <worker>', message: 'shared' },

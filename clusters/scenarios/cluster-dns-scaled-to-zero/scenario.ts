@@ -6,7 +6,7 @@ const scale =
     kubectl(['-n', 'kube-system', 'scale', 'deployment', 'coredns', `--replicas=${replicas}`]);
 
 export default defineScenario({
-  title: 'Cluster DNS is scaled to no Pods',
+  title: 'CoreDNS is scaled to zero',
   fails: {
     'dns/service-no-endpoints': [{ on: 'Service kube-system/kube-dns', message: 'tooFewReady' }],
   },

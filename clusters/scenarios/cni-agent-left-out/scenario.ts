@@ -1,7 +1,7 @@
 import { type BrokenCluster, defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'The network agent does not run on a worker, and its CNI configuration there is gone',
+  title: 'The CNI agent does not run on a worker, and its CNI configuration there is deleted',
   fails: {
     'network/cni-agent-unavailable': [{ on: 'Node <worker>', message: 'notCovered' }],
     'network/cni-not-initialized': [{ on: 'Node <worker>', message: 'notInitialized' }],

@@ -13,7 +13,7 @@ export default defineScenario({
     'workload/container-creating-stuck': [{ on, message: 'noSandbox' }],
     'workload/replicas-unavailable': [{ on, message: 'none' }],
   },
-  mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout does not go on' },
+  mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout makes no progress' },
   fault: async ({ kubectl, onNode }) => {
     // The restart makes the runtime read the file before the Pod comes. Running containers stay.
     await onNode('worker', `echo '${network}' > ${file} && systemctl restart containerd`);

@@ -1,7 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'A ConfigMap is changed, and the Pod that takes a variable from it still runs',
+  title: 'A ConfigMap is changed, and a running Pod keeps the old value in an environment variable',
   fails: {
     'config/stale-config-in-running-pod': [{ on: 'Deployment configmap-changed-under-pod/cart', message: 'stale' }],
   },

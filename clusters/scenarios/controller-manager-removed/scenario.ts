@@ -28,7 +28,7 @@ spec:
 `;
 
 export default defineScenario({
-  title: 'The controller manager is gone, and a namespace made since then gets no CA bundle',
+  title: 'The controller manager is removed, and a new namespace gets no kube-root-ca.crt',
   fails: {
     'control-plane/component-missing': [{ on: 'Node <control-plane>', message: 'missingEverywhere' }],
     'control-plane/controller-manager-inactive': [

@@ -10,7 +10,7 @@ export default defineScenario({
     'workload/container-creating-stuck': [{ on, message: 'noSandbox' }],
     'workload/replicas-unavailable': [{ on, message: 'none' }],
   },
-  mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout does not go on' },
+  mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout makes no progress' },
   // The Pod can run on only one Node, so that `fails` can name this Node. The option makes the check ignore the Pod.
   options: { 'capacity/node-loss-headroom': { ignoreBelowPriority: 1 } },
 });

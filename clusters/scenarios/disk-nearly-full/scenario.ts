@@ -2,7 +2,7 @@ import { defineScenario } from 'kubefault/testing';
 import { softEviction } from '../soft-eviction.ts';
 
 export default defineScenario({
-  title: 'The disk of a worker has less room than the threshold of its kubelet',
+  title: 'A worker has DiskPressure: its free disk space is below the eviction threshold',
   fails: { 'node/disk-pressure': [{ on: 'Node <worker2>', message: 'pressed' }] },
   ...softEviction('nodefs.available', '99.9%'),
 });

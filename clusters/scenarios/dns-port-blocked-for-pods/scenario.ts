@@ -4,7 +4,7 @@ import { defineScenario } from 'kubefault/testing';
 const rule = 'FORWARD ! -i eth0 -p udp --dport 53 -j DROP';
 
 export default defineScenario({
-  title: 'A firewall on a worker keeps its Pods from cluster DNS',
+  title: 'A firewall on a worker blocks traffic from its Pods to cluster DNS',
   fails: { 'dns/cluster-lookup-fails': [{ on: 'Node <worker>', message: 'noAnswer' }] },
   allow: ['probe'],
   fault: ({ onNode }) => onNode('worker', `iptables -I ${rule}`),

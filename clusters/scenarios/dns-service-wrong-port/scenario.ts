@@ -11,7 +11,7 @@ const leadTo =
   };
 
 export default defineScenario({
-  title: 'The Service of cluster DNS leads to a port on which CoreDNS does not listen',
+  title: 'The Service of cluster DNS targets a port on which CoreDNS does not listen',
   fails: {
     'dns/service-misdefined': [{ on, message: 'udp' }],
     'service/target-port-mismatch': [{ on, message: 'undeclared' }],

@@ -1,7 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'A worker is drained, and a PodDisruptionBudget lets its last Pod never go',
+  title: 'A worker is drained, and a PodDisruptionBudget blocks the eviction of its last Pod',
   fails: {
     'maintenance/pdb-blocks-all-evictions': [{ on: 'PodDisruptionBudget drain-blocked/cart', message: 'blocksDrain' }],
     'maintenance/drain-incomplete': [{ on: 'Node <worker>', message: 'mostlyEmpty' }],

@@ -6,7 +6,7 @@ import { withoutEtcd } from '../without-etcd.ts';
 const manifest = '/etc/kubernetes/manifests/etcd.yaml';
 
 export default defineScenario({
-  title: 'One of three etcd members is told another data directory, which no volume brings',
+  title: 'One of three etcd members has a --data-dir that is not on a mounted volume',
   cluster: 'three-control-planes',
   fails: {
     'etcd/data-dir-mismatch': [{ on: 'Pod kube-system/etcd-<control-plane3>', message: 'elsewhere' }],

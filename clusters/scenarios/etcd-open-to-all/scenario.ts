@@ -11,7 +11,7 @@ async function edit(cluster: BrokenCluster, expression: string): Promise<void> {
 }
 
 export default defineScenario({
-  title: 'etcd asks its clients for no certificate',
+  title: 'etcd does not require client certificates',
   fails: {
     'etcd/tls-misconfigured': [{ on: 'Pod kube-system/etcd-<control-plane>', message: 'anyone' }],
   },

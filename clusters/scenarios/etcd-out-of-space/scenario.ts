@@ -5,7 +5,7 @@ import { etcdctl } from '../etcdctl.ts';
 const frozen = 'nothing can be written, so its last state stays';
 
 export default defineScenario({
-  title: 'etcd has used up its space quota, and the cluster accepts no changes',
+  title: 'etcd has exceeded its space quota, and raises the alarm NOSPACE',
   fails: { 'etcd/nospace-alarm': [{ on: 'Cluster cluster', message: 'alarm' }] },
   mayFail: {
     'control-plane/component-error-logs': 'components report each refused change',

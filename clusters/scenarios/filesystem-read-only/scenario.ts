@@ -4,7 +4,7 @@ import { removeCondition, setCondition } from '../node-condition.ts';
 const type = 'ReadonlyFilesystem';
 
 export default defineScenario({
-  title: 'A detector says that the file system of a worker is read-only (its condition is written by hand)',
+  title: 'A Node has the condition ReadonlyFilesystem, as node-problem-detector sets it',
   fails: { 'node/problem-condition': [{ on: 'Node <worker2>', message: 'severe' }] },
   // node-problem-detector, which usually writes this condition, reads the kernel log. All Nodes of kind share one
   // kernel log, so the scenario writes the condition itself.

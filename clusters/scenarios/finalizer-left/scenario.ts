@@ -1,7 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'A Pod has a finalizer that nobody takes away, and is deleted',
+  title: 'A deleted Pod is stuck in Terminating, because no controller removes its finalizer',
   fails: {
     'workload/stuck-terminating': [{ on: 'Pod finalizer-left/backup', message: 'heldByFinalizers' }],
   },

@@ -1,7 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'An Ingress leads to a Service whose name is misspelt',
+  title: 'An Ingress targets a Service whose name is misspelt',
   fails: {
     'network/ingress-reference-broken': [{ on: 'Ingress ingress-service-typo/shop', message: 'noService' }],
     // The cluster has no ingress controller.

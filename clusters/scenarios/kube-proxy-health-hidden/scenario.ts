@@ -14,7 +14,7 @@ async function setAddress({ kubectl, name }: BrokenCluster, from: string, to: st
 const hidden = '127.0.0.1:10256';
 
 export default defineScenario({
-  title: 'kube-proxy answers only its own Node about its health, and load balancers take the Node for broken',
+  title: 'kube-proxy binds its health endpoint to loopback, so load balancers consider the Node unhealthy',
   fails: { 'kube-proxy/healthz-failing': [{ on: 'Node <worker2>', message: 'refused' }] },
   allow: ['node-proxy'],
   fault: cluster => setAddress(cluster, '', hidden),

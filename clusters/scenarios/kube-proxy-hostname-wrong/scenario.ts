@@ -21,7 +21,7 @@ const takeNameFrom = async (
 };
 
 export default defineScenario({
-  title: 'On a worker, kube-proxy takes the name of its Pod for the name of its Node',
+  title: 'On a worker, kube-proxy gets the name of its Pod as --hostname-override',
   fails: { 'kube-proxy/hostname-mismatch': [{ on: 'DaemonSet kube-system/kube-proxy', message: 'otherField' }] },
   fault: cluster => takeNameFrom(cluster, 'metadata.name', 'OnDelete'),
   repair: cluster => takeNameFrom(cluster, 'spec.nodeName', 'RollingUpdate'),

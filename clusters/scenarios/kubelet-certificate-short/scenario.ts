@@ -22,7 +22,7 @@ async function useCertificateOfOneDay({ name, onNode }: BrokenCluster): Promise<
 }
 
 export default defineScenario({
-  title: 'The client certificate of a kubelet ends within a day, and was not renewed',
+  title: 'The client certificate of a kubelet expires within a day, and was not rotated',
   fails: { 'access/kubelet-client-cert-expiring': [{ on: 'Node <worker2>', message: 'expiring' }] },
   allow: ['node-proxy'],
   fault: useCertificateOfOneDay,

@@ -1,7 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'A liveness probe asks a backend, and the backend is switched off',
+  title: 'A liveness probe calls a backend, and the backend is down',
   fails: {
     'service/no-ready-endpoints': [{ on: 'Service liveness-asks-backend/stock', message: 'scaledToZero' }],
     'workload/probe-restarts-container': [{ on: 'Deployment liveness-asks-backend/cart', message: 'liveness' }],

@@ -1,7 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'A memory limit is lower than what the program takes when it starts',
+  title: 'A container is OOMKilled at each start, because its memory limit is too low',
   fails: {
     'workload/oom-killed': [{ on: 'Deployment memory-limit-too-low/cart', message: 'down' }],
     'workload/crash-loop-back-off': [{ on: 'Deployment memory-limit-too-low/cart', message: 'backOff' }],

@@ -1,7 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'A workload is scaled to zero while another program is told to use its Service',
+  title: 'A workload is scaled to zero while another program is configured to use its Service',
   fails: {
     'service/no-ready-endpoints': [{ on: 'Service needed-service-scaled-to-zero/stock', message: 'scaledToZero' }],
   },

@@ -1,6 +1,6 @@
 import { defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'A Deployment is told to keep no earlier revision',
+  title: 'A Deployment has revisionHistoryLimit 0',
   fails: { 'rollout/no-rollback-history': [{ on: 'Deployment no-earlier-revision-kept/cart', message: 'none' }] },
 });

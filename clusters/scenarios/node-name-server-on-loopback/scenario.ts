@@ -3,7 +3,7 @@ import { defineScenario } from 'kubefault/testing';
 const config = '/var/lib/kubelet/config.yaml';
 
 export default defineScenario({
-  title: 'The kubelet of a worker gives its Pods the loopback name server of the Node',
+  title: 'The kubelet of a worker gives its Pods the loopback nameserver of the Node',
   fails: { 'dns/node-resolv-conf-loopback': [{ on: 'Node <worker>', message: ['loopback', 'inUse'] }] },
   allow: ['probe'],
   fault: ({ onNode }) =>

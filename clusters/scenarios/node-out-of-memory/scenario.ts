@@ -2,7 +2,7 @@ import { defineScenario } from 'kubefault/testing';
 import { createNodeEvent, deleteNodeEvent } from '../node-event.ts';
 
 export default defineScenario({
-  title: 'A worker has run out of memory, and its kernel has killed a process',
+  title: 'A worker has run out of memory, and reports SystemOOM',
   fails: { 'node/system-oom': [{ on: 'Node <worker>', message: 'killed' }] },
   fault: cluster =>
     createNodeEvent(cluster, `${cluster.name}-worker`, {

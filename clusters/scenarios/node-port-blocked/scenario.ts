@@ -7,7 +7,7 @@ const rule = async ({ kubectl, onNode }: BrokenCluster, action: '-I' | '-D'): Pr
 };
 
 export default defineScenario({
-  title: 'A firewall on one Node blocks a node port',
+  title: 'A firewall on one Node blocks a NodePort',
   fails: { 'service/node-port-unreachable': [{ on: 'Service node-port-blocked/web', message: 'unreachable' }] },
   allow: ['probe'],
   fault: cluster => rule(cluster, '-I'),

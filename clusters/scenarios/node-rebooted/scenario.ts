@@ -2,7 +2,7 @@ import { defineScenario } from 'kubefault/testing';
 import { createNodeEvent, deleteNodeEvent } from '../node-event.ts';
 
 export default defineScenario({
-  title: 'A worker has restarted, and nobody had cordoned it',
+  title: 'A worker has rebooted, and was not cordoned before',
   fails: { 'node/unexpected-reboot': [{ on: 'Node <worker2>', message: 'rebooted' }] },
   fault: async cluster => {
     const node = `${cluster.name}-worker2`;

@@ -4,14 +4,14 @@ const on = 'Deployment node-takes-few-pods/cart';
 const config = '/var/lib/kubelet/config.yaml';
 
 export default defineScenario({
-  title: 'A Deployment needs more Pods on a Node than its kubelet takes',
+  title: 'A Deployment needs more Pods on a Node than maxPods allows',
   fails: {
     'capacity/node-pod-slots-exhausted': [{ on: 'Node <worker>', message: 'full' }],
     'scheduling/insufficient-resources': [{ on, message: 'full' }],
     'scheduling/pod-unschedulable': [{ on, message: 'unschedulable' }],
     'workload/replicas-unavailable': [{ on, message: 'belowMinimum' }],
   },
-  mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout does not go on' },
+  mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout makes no progress' },
   fault: async ({ eventually, kubectl, name, onNode }) => {
     await onNode('worker', `echo 'maxPods: 12' >> ${config} && systemctl restart kubelet`);
     const allocatable = ['get', 'node', `${name}-worker`, '-o', 'jsonpath={.status.allocatable.pods}'];

@@ -4,7 +4,7 @@ import { removeCondition, setCondition } from '../node-condition.ts';
 const type = 'NetworkUnavailable';
 
 export default defineScenario({
-  title: 'A controller says that a Node has no route (its condition is written by hand)',
+  title: 'A Node has the condition NetworkUnavailable, as a route controller sets it',
   fails: { 'network/node-network-unavailable': [{ on: 'Node <worker>', message: 'unavailable' }] },
   mayFail: { 'capacity/node-loss-headroom': 'the Node takes no Pods of the other worker' },
   fault: cluster =>

@@ -1,7 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'Both workers are used by more than half, so that neither can carry what the other one loses',
+  title: 'Both workers are more than half full, so the Pods of one worker do not fit on the other',
   fails: { 'capacity/node-loss-headroom': [{ on: 'Cluster cluster', message: 'noRoom' }] },
   fault: async ({ name, kubectl }) => {
     const cores = await kubectl(['get', 'node', `${name}-worker`, '-o', 'jsonpath={.status.allocatable.cpu}']);

@@ -3,12 +3,12 @@ import { defineScenario } from 'kubefault/testing';
 const on = 'Deployment old-control-plane-label/console';
 
 export default defineScenario({
-  title: 'A Deployment looks for control plane Nodes by a label that they no longer have',
+  title: 'A Deployment selects control plane Nodes by a label that they no longer have',
   fails: {
     'scheduling/legacy-control-plane-label': [{ on, message: 'nowhere' }],
     'scheduling/node-selector-mismatch': [{ on, message: 'noMatch' }],
     'scheduling/pod-unschedulable': [{ on, message: 'unschedulable' }],
     'workload/replicas-unavailable': [{ on, message: 'none' }],
   },
-  mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout does not go on' },
+  mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout makes no progress' },
 });

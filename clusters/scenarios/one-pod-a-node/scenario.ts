@@ -1,7 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'A Deployment with one Pod on each worker may spare none, and no Node has room for one more',
+  title: 'A Deployment has one Pod on each worker and maxUnavailable 0, and no Node has room for a surge Pod',
   fails: {
     'rollout/surge-blocked': [{ on: 'Deployment one-pod-a-node/cart', message: 'noRoom' }],
   },

@@ -1,7 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'A worker has only a few ports for outgoing connections',
+  title: 'A worker has too few ephemeral ports',
   fails: { 'node/ephemeral-port-range-narrow': [{ on: 'Node <worker>', message: 'narrow' }] },
   allow: ['node-access'],
   fault: ({ onNode }) => onNode('worker', 'sysctl -w net.ipv4.ip_local_port_range="40000 44000"'),

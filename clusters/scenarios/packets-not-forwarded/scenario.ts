@@ -1,7 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'The kernel of a worker does not forward packets any more',
+  title: 'IP forwarding is turned off on a worker',
   fails: { 'network/host-sysctl-wrong': [{ on: 'Node <worker>', message: 'forwarding' }] },
   allow: ['node-access'],
   fault: ({ onNode }) => onNode('worker', 'sysctl -w net.ipv4.ip_forward=0'),

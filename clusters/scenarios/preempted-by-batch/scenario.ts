@@ -12,14 +12,14 @@ async function setSeats({ eventually, kubectl, name }: BrokenCluster, seats: str
 }
 
 export default defineScenario({
-  title: 'A batch workload of high priority takes the place of a Pod',
+  title: 'A Pod is preempted by a batch workload of higher priority',
   fails: {
     'scheduling/pod-preempted': [{ on, message: 'preemptedBy' }],
     'scheduling/insufficient-resources': [{ on, message: 'full' }],
     'scheduling/pod-unschedulable': [{ on, message: 'unschedulable' }],
     'workload/replicas-unavailable': [{ on, message: 'none' }],
   },
-  mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout does not go on' },
+  mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout makes no progress' },
   fault: async cluster => {
     const { kubectl } = cluster;
     await setSeats(cluster, '1');

@@ -11,5 +11,5 @@ export default defineScenario({
     'scheduling/pod-unschedulable': [{ on, message: 'unschedulable' }],
     'workload/replicas-unavailable': [{ on, message: 'none' }],
   },
-  mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout does not go on' },
+  mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout makes no progress' },
 });

@@ -9,6 +9,6 @@ export default defineScenario({
     'workload/replica-creation-blocked': [{ on, message: 'refused' }],
     'workload/replicas-unavailable': [{ on, message: 'belowMinimum' }],
   },
-  mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout does not go on' },
+  mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout makes no progress' },
   fault: ({ kubectl }) => kubectl(['scale', 'deployment/cart', '--replicas=3']),
 });

@@ -12,7 +12,7 @@ const change =
 const servers = ['192.0.2.1', '192.0.2.2', '192.0.2.3'].map(address => `nameserver ${address}\\n`).join('');
 
 export default defineScenario({
-  title: 'A worker has more DNS servers than a Pod can use',
+  title: 'A worker has more nameservers than a Pod can use',
   fails: { 'dns/resolv-conf-limits-exceeded': [{ on: 'Node <worker2>', message: 'node' }] },
   fault: change(`cp /etc/resolv.conf /var/tmp/ && printf '${servers}' >> /etc/resolv.conf`),
   // The file is a mount of the container, and can be written but not replaced.

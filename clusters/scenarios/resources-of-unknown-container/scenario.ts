@@ -3,7 +3,7 @@ import { defineScenario } from 'kubefault/testing';
 const on = 'Deployment resources-of-unknown-container/cart';
 
 export default defineScenario({
-  title: 'A variable asks for the memory limit of a container that the Pod does not have',
+  title: 'A resourceFieldRef names a container that the Pod does not have',
   fails: {
     'config/resource-field-ref-unknown-container': [{ on, message: 'unknown' }],
     'workload/container-start-error': [{ on, message: 'notCreated' }],

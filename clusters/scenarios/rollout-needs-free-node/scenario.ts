@@ -1,7 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'A Deployment with one Pod on each worker may spare none, and is restarted',
+  title: 'A Deployment with one Pod on each worker and maxUnavailable 0 is restarted',
   fails: {
     'scheduling/pod-affinity-unsatisfiable': [
       { on: 'Deployment rollout-needs-free-node/cart', message: 'unsatisfied' },

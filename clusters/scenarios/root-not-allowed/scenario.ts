@@ -1,7 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'A container must not run as root, and its image knows no other user',
+  title: 'A container has runAsNonRoot, and its image runs as root',
   fails: {
     'workload/container-start-error': [{ on: 'Deployment root-not-allowed/cart', message: 'notCreated' }],
     'rollout/progress-deadline-exceeded': [

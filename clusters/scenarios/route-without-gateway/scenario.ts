@@ -3,7 +3,7 @@ import { defineScenario } from 'kubefault/testing';
 const definitions = ['httproutes', 'gateways'].map(plural => `crd/${plural}.gateway.networking.k8s.io`);
 
 export default defineScenario({
-  title: 'A route of the Gateway API belongs to a Gateway that does not exist',
+  title: 'A route of the Gateway API names a Gateway that does not exist',
   fails: {
     'network/gateway-route-not-accepted': [{ on: 'HTTPRoute route-without-gateway/cart', message: 'noGateway' }],
   },

@@ -8,5 +8,5 @@ export default defineScenario({
     'scheduling/scheduler-name-unknown': [{ on, message: 'unknown' }],
     'workload/replicas-unavailable': [{ on, message: 'none' }],
   },
-  mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout does not go on' },
+  mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout makes no progress' },
 });

@@ -5,7 +5,7 @@ const manifest = '/etc/kubernetes/manifests/kube-scheduler.yaml';
 const holder = ['-n', 'kube-system', 'get', 'lease', 'kube-scheduler', '-o', 'jsonpath={.spec.holderIdentity}'];
 
 export default defineScenario({
-  title: 'The scheduler is restarted twice in a row, and its lock changes hands each time',
+  title: 'The scheduler is restarted twice in a row, and its Lease gets a new holder each time',
   fails: { 'control-plane/leader-flapping': [{ on: 'Lease kube-system/kube-scheduler', message: 'flapping' }] },
   allow: ['history'],
   // Two restarts fit into this window. The window is short, so that the repaired cluster soon passes.

@@ -1,7 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'A Secret that a Deployment takes a variable from is deleted, and the Deployment restarted',
+  title: 'A Secret for an environment variable is deleted, and its Deployment is restarted',
   fails: {
     'config/secret-reference-broken': [{ on: 'Deployment secret-deleted/cart', message: 'missing' }],
     'rollout/progress-deadline-exceeded': [

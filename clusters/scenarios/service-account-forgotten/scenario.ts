@@ -9,5 +9,5 @@ export default defineScenario({
     'workload/replica-creation-blocked': [{ on, message: 'refused' }],
     'workload/replicas-unavailable': [{ on, message: 'none' }],
   },
-  mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout does not go on' },
+  mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout makes no progress' },
 });

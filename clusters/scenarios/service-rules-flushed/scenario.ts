@@ -5,7 +5,7 @@ const deleteRules = `iptables-save -t nat | grep '^-A KUBE-SERVICES.*kube-system
   while read -r _ rule; do eval "iptables -t nat -D $rule"; done`;
 
 export default defineScenario({
-  title: 'A worker loses the packet rules of a Service while its kube-proxy hangs',
+  title: 'A worker loses the iptables rules of a Service while its kube-proxy hangs',
   fails: { 'kube-proxy/rules-missing': [{ on: 'Node <worker>', message: 'missing' }] },
   mayFail: { 'workload/application-error-logs': 'programs on the worker cannot look up names' },
   allow: ['node-access'],

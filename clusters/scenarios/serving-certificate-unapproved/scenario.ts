@@ -3,7 +3,7 @@ import { defineScenario } from 'kubefault/testing';
 const config = '/var/lib/kubelet/config.yaml';
 
 export default defineScenario({
-  title: 'A kubelet asks for a serving certificate, and nobody approves it',
+  title: 'The CertificateSigningRequest of a kubelet for a serving certificate is never approved',
   fails: {
     'access/csr-pending': [{ on: 'CertificateSigningRequest csr-*', message: 'pending' }],
   },

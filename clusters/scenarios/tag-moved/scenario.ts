@@ -16,7 +16,7 @@ const makeImage = (author: string): string => `
 `;
 
 export default defineScenario({
-  title: 'Two Nodes have different images by the same name',
+  title: 'Two Nodes have different images with the same tag',
   fails: { 'rollout/image-tag-skew': [{ on: 'DaemonSet tag-moved/greeter', message: 'differs' }] },
   healthy: async ({ onNode }) => {
     await onNode('worker', makeImage('first'));

@@ -3,7 +3,7 @@ import { defineScenario } from 'kubefault/testing';
 const file = '/etc/systemd/system/kube-apiserver.service';
 
 export default defineScenario({
-  title: 'systemd is told to start an API server, which ends at once',
+  title: 'A systemd unit of the API server fails at each start',
   fails: { 'control-plane/component-unit-failed': [{ on: 'Node <control-plane>', message: 'notActive' }] },
   allow: ['node-access'],
   fault: ({ onNode }) =>

@@ -1,7 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'An argument names a variable that its container does not have',
+  title: 'An argument names an environment variable that its container does not have',
   fails: {
     'config/unresolved-variable-reference': [{ on: 'Deployment variable-misspelt/cart', message: 'undefined' }],
   },

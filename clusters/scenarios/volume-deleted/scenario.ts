@@ -3,7 +3,7 @@ import { defineScenario } from 'kubefault/testing';
 const volume = 'volume-deleted';
 
 export default defineScenario({
-  title: 'The PersistentVolume of a bound claim is deleted by force',
+  title: 'The PersistentVolume of a bound PersistentVolumeClaim is force deleted',
   fails: { 'storage/pvc-lost': [{ on: 'PersistentVolumeClaim volume-deleted/data', message: 'lost' }] },
   fault: async ({ kubectl }) => {
     await kubectl(['wait', '--for=jsonpath={.status.phase}=Bound', 'pvc/data', '--timeout=60s']);

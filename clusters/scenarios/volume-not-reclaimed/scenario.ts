@@ -1,7 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
 
 export default defineScenario({
-  title: 'A claim is deleted, and the data of its volume cannot be deleted',
+  title: 'A PersistentVolumeClaim is deleted, and its PersistentVolume cannot be reclaimed',
   fails: { 'storage/pv-not-reclaimed': [{ on: 'PersistentVolume volume-not-reclaimed', message: 'failed' }] },
   fault: async ({ kubectl }) => {
     await kubectl(['wait', '--for=jsonpath={.status.phase}=Bound', 'pvc/data', '--timeout=60s']);
