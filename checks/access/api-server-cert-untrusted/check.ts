@@ -4,7 +4,7 @@ import { defineCheck } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'An API server that answers has a certificate for the address that Pods use',
+  title: 'An API server certificate is valid for the ClusterIP that Pods use',
   // A more severe message would make a gate wait for this evidence, which older recordings lack.
   severity: 'medium',
   profile: 'platform',
@@ -14,21 +14,21 @@ export default defineCheck({
   documents: [ApiServerCertificate],
   messages: {
     otherAddresses: {
-      text: 'its API server has no certificate for {address}, so Pods refuse its answers',
+      text: 'the API server certificate is not valid for ClusterIP {address}, so Pods get an x509 error',
       // The API server can have another certificate for Pods.
       confidence: 'suspected',
     },
   },
   repair:
-    'rm /etc/kubernetes/pki/apiserver.*; kubeadm init phase certs apiserver  # on each control plane Node, with its --config',
+    'rm /etc/kubernetes/pki/apiserver.*; kubeadm init phase certs apiserver  # on each control plane Node, with your --config',
 
   examine(_, { cannotTell, get, read, report, skip }) {
     const { names } = read(ApiServerCertificate, {});
     // A load balancer in front of the API server has a certificate of its own.
-    if (!names.includes('kubernetes.default.svc')) return skip('shows a certificate that is not meant for Pods');
+    if (!names.includes('kubernetes.default.svc')) return skip('the certificate is not meant for Pods');
     const service = get(Service, { namespace: 'default', name: 'kubernetes' });
     const address = service?.spec?.clusterIP;
-    if (!address) return cannotTell('Service default/kubernetes has no address');
+    if (!address) return cannotTell('Service default/kubernetes has no ClusterIP');
     if (names.includes(address)) return;
     report('otherAddresses', { address }, { related: [{ kind: 'Service', namespace: 'default', name: 'kubernetes' }] });
   },

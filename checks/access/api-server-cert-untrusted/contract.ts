@@ -8,7 +8,10 @@ export default defineContract(check, {
       {
         on: 'Cluster cluster',
         message: 'otherAddresses',
-        text: 'its API server has no certificate for 10.112.0.1, so Pods refuse its answers',
+        text: 'the API server certificate is not valid for ClusterIP 10.112.0.1, so Pods get an x509 error',
+        evidence: [
+          'issued by kubernetes for cp-1, kubernetes, kubernetes.default, kubernetes.default.svc, 10.96.0.1, 192.0.2.10',
+        ],
       },
     ],
   },

@@ -4,20 +4,20 @@ import { defineCheck, excerpt, isVirtualNode } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every kubelet lets the API server in',
+  title: 'Every kubelet accepts requests from the API server',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/reference/access-authn-authz/kubelet-authn-authz/',
   subject: Node,
   ignores: ['being-deleted'],
   documents: [KubeletHealthz],
-  // A kubelet that restarts may not know its CA for a moment.
+  // A kubelet that restarts may lack its CA certificate for a moment.
   grace: '15s',
   messages: {
-    refuses: 'has a kubelet that refuses the API server, so logs and exec fail: {text}',
+    refuses: 'has a kubelet that rejects the API server, so kubectl logs and exec fail: {text}',
     untrusted: {
-      text: 'has a kubelet with a certificate that the API server does not trust, so logs and exec fail: {text}',
-      repair: 'kubectl get csr  # approve the request for the serving certificate of the kubelet, if there is one',
+      text: 'has no kubelet serving certificate that the API server trusts, so kubectl logs and exec fail: {text}',
+      repair: 'kubectl get csr  # if a kubelet-serving CSR of the Node is Pending, approve the CSR',
     },
   },
   repair:
@@ -29,7 +29,7 @@ export default defineCheck({
   },
 
   examine(node, { read, report, skip }) {
-    if (isVirtualNode(node)) return skip('stands for a service, and has no kubelet');
+    if (isVirtualNode(node)) return skip('is a virtual Node');
     const { problem, text } = read(KubeletHealthz, { node: node.metadata.name });
     if (problem === 'refuses' || problem === 'untrusted') report(problem, { text: excerpt(text) });
   },

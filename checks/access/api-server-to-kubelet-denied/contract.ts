@@ -8,11 +8,23 @@ const on = 'Node worker-1';
 export default defineContract(check, {
   pass: ['pass-ok', 'pass-no-answer'],
   fail: {
-    'fail-forbidden': [{ on, message: 'refuses' }],
+    'fail-forbidden': [
+      {
+        on,
+        message: 'refuses',
+        text: 'has a kubelet that rejects the API server, so kubectl logs and exec fail: Forbidden (user=kubernetes, verb=get, resource=nodes, subresource=proxy)',
+      },
+    ],
     'fail-unauthorized': [{ on, message: 'refuses' }],
-    'fail-certificate': [{ on, message: 'untrusted' }],
+    'fail-certificate': [
+      {
+        on,
+        message: 'untrusted',
+        text: 'has no kubelet serving certificate that the API server trusts, so kubectl logs and exec fail: error trying to reach service: x509: certificate signed by unknown authority',
+      },
+    ],
   },
   notApplicable: ['na-virtual'],
-  inconclusive: ['inconclusive-not-recorded'],
+  inconclusive: ['inconclusive-not-recorded', 'inconclusive-first-look'],
   options: { 'fail-forbidden': atOnce, 'fail-unauthorized': atOnce, 'fail-certificate': atOnce },
 });

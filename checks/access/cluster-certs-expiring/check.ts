@@ -6,7 +6,7 @@ const hour = 3_600_000;
 
 export default defineCheck({
   version: 1,
-  title: 'No certificate of the control plane ends soon',
+  title: 'No control plane certificate expires soon',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/',
@@ -15,34 +15,34 @@ export default defineCheck({
   documents: [NodeCertificates],
   options: {
     minRemaining: {
-      description: 'Time that a certificate must last',
+      description: 'How long a certificate must remain valid',
       type: 'string',
       format: 'duration',
       default: '720h',
     },
     minRemainingCA: {
-      description: 'Time that the certificate of an authority must last',
+      description: 'How long a CA certificate must remain valid',
       type: 'string',
       format: 'duration',
       default: '8760h',
     },
   },
   messages: {
-    ended: { text: '{file} has ended, or ends within a day: {ends} ({subject})', severity: 'critical' },
-    endsThisWeek: { text: '{file} ends within a week: {ends} ({subject})', severity: 'high' },
-    endsSoon: '{file} ends soon: {ends} ({subject})',
+    ended: { text: '{file} has expired, or expires within a day: {ends} ({subject})', severity: 'critical' },
+    endsThisWeek: { text: '{file} expires within a week: {ends} ({subject})', severity: 'high' },
+    endsSoon: '{file} expires soon: {ends} ({subject})',
   },
   repair:
     'kubeadm certs renew all  # on Node {object.name}, then restart its static Pods; a ca.crt needs a manual rotation',
 
   examine(node, { cannotTell, older, options, read, report, skip }) {
-    if (!isControlPlaneNode(node)) return skip('is no control plane Node');
+    if (!isControlPlaneNode(node)) return skip('is not a control plane Node');
     const key = machineOf(node);
     if (!key) return cannotTell('does not report its machineID or bootID');
     const certificates = read(NodeCertificates, key);
-    if (certificates.length === 0) return cannotTell('its certificates are not where kubeadm lays them down');
+    if (certificates.length === 0) return cannotTell('has no certificates in the paths of kubeadm');
     for (const { file, subject, ends, isAuthority } of certificates) {
-      /** Does the certificate end within this many milliseconds? */
+      /** Does the certificate expire within this many milliseconds? */
       const within = (left: number): boolean => older(new Date(Date.parse(ends) - left).toISOString(), 0);
       const remaining = isAuthority ? options.minRemainingCA : options.minRemaining;
       const message = within(24 * hour) ? 'ended' : within(168 * hour) ? 'endsThisWeek' : 'endsSoon';

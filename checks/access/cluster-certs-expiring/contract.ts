@@ -10,17 +10,29 @@ export default defineContract(check, {
       {
         on,
         message: 'ended',
-        text: '/etc/kubernetes/scheduler.conf has ended, or ends within a day: 2025-12-31T12:00:00.000Z (CN=system:kube-scheduler)',
+        text: '/etc/kubernetes/scheduler.conf has expired, or expires within a day: 2025-12-31T12:00:00.000Z (CN=system:kube-scheduler)',
       },
     ],
-    'fail-hours-left': [{ on, message: 'ended' }],
-    'fail-days-left': [{ on, message: 'endsThisWeek' }],
-    'fail-weeks-left': [{ on, message: 'endsSoon' }],
+    'fail-hours-left': [
+      { on, message: 'ended' },
+      { on, message: 'endsThisWeek' },
+    ],
+    'fail-days-left': [
+      {
+        on,
+        message: 'endsThisWeek',
+        text: '/etc/kubernetes/pki/front-proxy-client.crt expires within a week: 2026-01-08T11:00:00.000Z (CN=front-proxy-client)',
+      },
+    ],
+    'fail-weeks-left': [
+      { on, message: 'endsSoon' },
+      { on, message: 'endsSoon' },
+    ],
     'fail-authority-within-a-year': [
       {
         on,
         message: 'endsSoon',
-        text: '/etc/kubernetes/pki/etcd/ca.crt ends soon: 2026-12-01T12:00:00.000Z (CN=etcd-ca)',
+        text: '/etc/kubernetes/pki/etcd/ca.crt expires soon: 2026-12-01T12:00:00.000Z (CN=etcd-ca)',
       },
     ],
     'fail-two-in-one-file': [
@@ -37,7 +49,8 @@ export default defineContract(check, {
     'inconclusive-machine-unknown',
   ],
   healthyWithout: {
-    'Node metadata.labels': 'a Node without the label is none of the control plane',
-    'Document json.certificates[]': 'the list is read to its end: what is not in it is not on the machine',
+    'Node metadata.labels': 'a Node without the label is not a control plane Node',
+    'Document json.certificates[]': 'the list is complete: a certificate that is not listed is not on the Node',
   },
+  options: { 'fail-days-left': { minRemaining: '24h' } },
 });

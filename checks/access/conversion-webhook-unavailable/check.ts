@@ -3,7 +3,7 @@ import { defineCheck, excerpt, lastWritten, problemOfCaBundle, type Reader, webh
 
 export default defineCheck({
   version: 1,
-  title: 'Every conversion webhook of a custom resource can be called',
+  title: 'Every conversion webhook of a CustomResourceDefinition is available',
   severity: 'medium',
   profile: 'platform',
   reference:
@@ -11,16 +11,16 @@ export default defineCheck({
   subject: CustomResourceDefinition,
   ignores: ['being-deleted'],
   reads: [Service, EndpointSlice, Pod, Namespace],
-  // Operators often start, or get their certificate, after their definitions.
+  // Operators often start, or get their certificate, after their CRDs are created.
   grace: '2m',
   messages: {
-    unavailable: 'cannot convert its objects between versions, so reading them can fail: {problem}',
+    unavailable: 'has an unavailable conversion webhook, so requests for its custom resources can fail: {problem}',
     notNeeded: {
-      text: 'has a conversion webhook that cannot be called, and needs none while it has one version: {problem}',
+      text: 'has an unavailable conversion webhook, but only one version and nothing to convert: {problem}',
       severity: 'low',
     },
   },
-  repair: 'Start the operator again that runs the webhook, or correct the Service and caBundle: kubectl edit {object}',
+  repair: 'Restart the operator that runs the webhook, or correct the Service and caBundle: kubectl edit {object}',
   causedBy: {
     'service/no-ready-endpoints': 'related',
     'service/selector-matches-no-pods': 'related',
@@ -32,8 +32,8 @@ export default defineCheck({
     if (conversion?.strategy !== 'Webhook') return skip('has no conversion webhook');
     const { caBundle = '', service, url } = conversion.webhook?.clientConfig ?? {};
     const backend = webhookBackend(service, { derive, get, list });
-    if (!backend && !url) return cannotTell('its webhook names neither a Service nor a URL');
-    // A webhook with a URL can have a certificate of a public authority.
+    if (!backend && !url) return cannotTell('the conversion webhook has neither a Service nor a URL');
+    // A webhook with a URL can have a certificate from a public CA.
     const ca = caBundle === '' && url ? undefined : problemOfCaBundle(caBundle, time => older(time, '0s'));
     const call = derive(failedConversions).find(
       ({ kind }) => kind.startsWith(`${group}/`) && kind.endsWith(` ${names?.kind}`),
@@ -57,21 +57,16 @@ export default defineCheck({
   },
 });
 
-/** Matches the text of the API server: `conversion webhook for example.com/v1, Kind=Report failed: Post ...`. */
+/** Matches the API server error: `conversion webhook for example.com/v1, Kind=Report failed: Post ...`. */
 const failure = /conversion webhook for (\S+), Kind=(\w+) failed: (.*)/s;
 
-/** A fact for `derive`: failed conversions, as Namespaces report them while their content cannot be deleted. */
+/** A fact for `derive`: failed conversions, from the conditions of Namespaces that are stuck in Terminating. */
 const failedConversions = ({ list }: Reader<typeof Namespace>) =>
   list(Namespace).flatMap(({ metadata, status }) =>
     (status?.conditions ?? []).flatMap(({ lastTransitionTime: since, message = '', status }) => {
       const [, version, kind, why = ''] = failure.exec(message) ?? [];
       if (status !== 'True' || !kind) return [];
-      return [
-        {
-          kind: `${version} ${kind}`,
-          problem: `Namespace ${metadata.name} cannot be deleted: ${excerpt(why, 120)}`,
-          since,
-        },
-      ];
+      const problem = `Namespace ${metadata.name} is stuck in Terminating: ${excerpt(why, 120)}`;
+      return [{ kind: `${version} ${kind}`, problem, since }];
     }),
   );

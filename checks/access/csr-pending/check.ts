@@ -7,7 +7,7 @@ const controllerManager = 'control-plane/controller-manager-inactive';
 
 export default defineCheck({
   version: 1,
-  title: 'Every certificate that a kubelet asks for is issued',
+  title: 'Every CertificateSigningRequest of a kubelet is approved and issued',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/reference/access-authn-authz/kubelet-tls-bootstrapping/',
@@ -16,7 +16,7 @@ export default defineCheck({
   grace: '10m',
   options: {
     signers: {
-      description: 'Signers whose requests are judged',
+      description: 'Signers whose CSRs are examined',
       type: 'array',
       items: { type: 'string' },
       default: kubelets,
@@ -24,32 +24,32 @@ export default defineCheck({
   },
   messages: {
     pending: {
-      text: 'of {user} for signer {signer} has waited for approval since {since}',
-      repair: 'kubectl certificate approve {object.name}  # only if you know the Node that asks',
+      text: 'is Pending since {since} (requestor {user}, signer {signer})',
+      repair: 'kubectl certificate approve {object.name}  # only if you know the requesting Node',
     },
     notIssued: {
-      text: 'of {user} was approved for signer {signer} at {since}, and has no certificate',
+      text: 'was Approved at {since}, but no certificate was issued (requestor {user}, signer {signer})',
       repair:
-        'Give kube-controller-manager the flags --cluster-signing-cert-file and --cluster-signing-key-file: it signs the request.',
+        'Set the flags --cluster-signing-cert-file and --cluster-signing-key-file of kube-controller-manager, which signs the CSR.',
     },
-    denied: 'of {user} for signer {signer} was denied at {since}: {words}',
-    failed: 'of {user} could not be signed by {signer} at {since}: {words}',
+    denied: 'was Denied at {since} (requestor {user}, signer {signer}): {words}',
+    failed: 'is Failed since {since} (requestor {user}, signer {signer}): {words}',
   },
-  repair: 'kubectl delete csr {object.name}  # first correct what the reason names; the kubelet then asks again',
+  repair: 'kubectl delete csr {object.name}  # first correct the reported cause. The kubelet then creates a new CSR',
   causedBy: { [controllerManager]: 'cluster-wide' },
 
   examine(request, { derive, get, options, report, skip }) {
     const { signerName: signer = '(unknown)', username: user = '(unknown)' } = request.spec ?? {};
-    if (request.spec?.signerName && !options.signers.includes(signer)) return skip('is for a signer not judged here');
+    if (request.spec?.signerName && !options.signers.includes(signer)) return skip('its signer is not examined');
     const { is, since: own, message } = stateOf(request);
     if (is === 'issued') return;
     // The client certificate already let this Node join the cluster. The Node was deleted later.
     if (signer === 'kubernetes.io/kubelet-serving' && nodeOf(request).some(({ name }) => !get(Node, { name })))
-      return skip('its Node is gone');
+      return skip('its Node was deleted');
     const same = derive(requestsByKubelet)(request);
     const issued = same.findLastIndex(other => stateOf(other).is === 'issued');
-    if (issued > same.indexOf(request)) return skip('a newer request of the same Node was issued');
-    if (request !== same.at(-1)) return skip('the same Node has made a newer request, which is judged');
+    if (issued > same.indexOf(request)) return skip('a newer CSR of the same Node was issued');
+    if (request !== same.at(-1)) return skip('a newer CSR of the same Node is examined instead');
     // The wait began with the first pending request, even if the kubelet has made newer requests since.
     const first = same.slice(issued + 1).find(other => stateOf(other).is === 'pending');
     const since = is === 'pending' ? (first ?? request).metadata.creationTimestamp : own;

@@ -7,7 +7,7 @@ export function nodeOf({ spec }: CertificateSigningRequest): readonly Ref[] {
   return name === undefined ? [] : [{ kind: 'Node', name }];
 }
 
-/** Lines of evidence: the purpose of the certificate, and the state of the Node that asks for it. */
+/** Lines of evidence: the purpose of the certificate, and the state of the requesting Node. */
 export const linesOfRequest = (
   request: CertificateSigningRequest,
   { get }: Pick<Reader<typeof Node>, 'get'>,
@@ -27,7 +27,7 @@ interface RequestState {
 }
 
 /**
- * Reads the state of a request from its conditions. If a request has several conditions, the worst one counts. These
+ * Reads the state of a request from its conditions. If a request has several conditions, the worst condition counts. These
  * conditions are always True and are never removed.
  * https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/#request-signing-process
  */
@@ -47,7 +47,7 @@ type SameAs = (request: CertificateSigningRequest) => readonly CertificateSignin
 
 /**
  * Groups the requests of one kubelet to one signer, as a fact for `derive`. A kubelet without an answer makes another
- * request every quarter of an hour. If nobody approves requests, each Node soon has a hundred of them. Many Nodes share
+ * request every 15 minutes. If nobody approves requests, each Node soon has a hundred requests. Many Nodes share
  * the bootstrap token of their first requests. Such a request is therefore alone in its group.
  */
 export function requestsByKubelet({ list }: Reader<typeof CertificateSigningRequest>): SameAs {

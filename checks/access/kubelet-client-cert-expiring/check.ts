@@ -4,7 +4,7 @@ import { defineCheck, formatDuration, isUnready } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every kubelet has a client certificate that is valid for long enough',
+  title: 'No kubelet client certificate expires soon',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/tls/certificate-rotation/',
@@ -13,39 +13,39 @@ export default defineCheck({
   documents: [KubeletMetrics, KubeletConfigz],
   options: {
     minRemaining: {
-      description: 'Least time that a certificate without rotation must be valid',
+      description: 'How long the certificate must remain valid without rotateCertificates',
       type: 'string',
       format: 'duration',
       default: '168h',
     },
     minRemainingRotating: {
-      description: 'Least time that a certificate with rotation must be valid',
+      description: 'How long the certificate must remain valid with rotateCertificates',
       type: 'string',
       format: 'duration',
       default: '24h',
     },
   },
   messages: {
-    expired: 'has a kubelet whose client certificate has expired, so the Node will soon count as lost',
+    expired: 'has a kubelet whose client certificate has expired, so the Node will soon be NotReady',
     expiring: {
       text: 'has a kubelet whose client certificate expires in {left}',
       severity: 'medium',
     },
   },
-  repair: 'kubectl get csr  # approve the request of the kubelet. Without a request: systemctl restart kubelet',
+  repair: 'kubectl get csr  # approve the CSR of the kubelet. If there is no CSR: systemctl restart kubelet',
   causedBy: {
     'access/csr-pending': 'same-node',
     'control-plane/controller-manager-inactive': 'cluster-wide',
   },
 
   examine(node, { cannotTell, options, read, report, skip }) {
-    if (isUnready(node)) return skip('is not Ready');
+    if (isUnready(node)) return skip('is NotReady');
     const at = { node: node.metadata.name };
     const [seconds] = read(KubeletMetrics, at)
       .filter(({ name }) => name === 'kubelet_certificate_manager_client_ttl_seconds')
       .map(({ value }) => value);
     if (seconds === undefined || !Number.isFinite(seconds))
-      return cannotTell('its kubelet does not manage its certificate, and reports no time');
+      return cannotTell('the kubelet does not manage its client certificate, and reports no expiry');
     const left = seconds * 1000;
     const { rotateCertificates } = read(KubeletConfigz, at);
     if (left <= 0) report('expired', {});

@@ -12,9 +12,9 @@ export default defineCheck({
   ignores: ['being-deleted'],
   documents: [NodeSettings],
   messages: {
-    otherName: 'has a kubelet with a certificate for {name}, and the API server expects {wanted}',
-    otherGroup: 'has a kubelet with a certificate of the group {organization}, and the API server expects system:nodes',
-    otherAuthority: 'has a kubelet with a certificate that the authority of the cluster did not sign: {issuer}',
+    otherName: 'has a kubelet client certificate for {name}, but the API server expects {wanted}',
+    otherGroup: 'has a kubelet client certificate for group {organization}, but the API server expects system:nodes',
+    otherAuthority: 'has a kubelet client certificate that the cluster CA did not sign: the issuer is {issuer}',
   },
   repair:
     'rm /var/lib/kubelet/pki/kubelet-client-current.pem  # on Node {object.name}. Then join the Node again, so that the kubelet gets a new certificate',
@@ -23,12 +23,12 @@ export default defineCheck({
     const settings = settingsOfMachine(node, { cannotTell, derive, read, skip });
     if (!settings) return;
     const { certificate } = settings;
-    if (!certificate) return skip('has a kubelet whose certificate is not where kubeadm keeps it');
+    if (!certificate) return skip('has no kubelet client certificate in the path of kubeadm');
     const wanted = `system:node:${node.metadata.name}`;
     const { isTrusted, issuer, name, organization } = certificate;
     if (name !== wanted) report('otherName', { name: name || '(nobody)', wanted });
     if (organization !== 'system:nodes') report('otherGroup', { organization: organization || '(none)' });
     if (isTrusted === false) report('otherAuthority', { issuer });
-    else if (isTrusted === undefined) cannotTell('its machine has no certificate of the authority');
+    else if (isTrusted === undefined) cannotTell('has no cluster CA certificate');
   },
 });

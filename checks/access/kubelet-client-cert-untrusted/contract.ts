@@ -6,9 +6,27 @@ const on = 'Node cp-1';
 export default defineContract(check, {
   pass: ['pass-own'],
   fail: {
-    'fail-name': [{ on, message: 'otherName' }],
-    'fail-group': [{ on, message: 'otherGroup' }],
-    'fail-authority': [{ on, message: 'otherAuthority' }],
+    'fail-name': [
+      {
+        on,
+        message: 'otherName',
+        text: 'has a kubelet client certificate for system:node:cp-2, but the API server expects system:node:cp-1',
+      },
+    ],
+    'fail-group': [
+      {
+        on,
+        message: 'otherGroup',
+        text: 'has a kubelet client certificate for group masters, but the API server expects system:nodes',
+      },
+    ],
+    'fail-authority': [
+      {
+        on,
+        message: 'otherAuthority',
+        text: 'has a kubelet client certificate that the cluster CA did not sign: the issuer is CN=old',
+      },
+    ],
   },
   notApplicable: ['na-no-certificate', 'na-no-machine'],
   inconclusive: ['inconclusive-no-machine', 'inconclusive-not-recorded', 'inconclusive-no-authority'],

@@ -7,7 +7,7 @@ const violation = /violates PodSecurity "([^"]+)": (.*)/s;
 
 export default defineCheck({
   version: 1,
-  title: 'No namespace refuses Pods because of its Pod security standard',
+  title: 'No Pod is rejected by Pod Security Admission',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/security/pod-security-admission/',
@@ -16,26 +16,26 @@ export default defineCheck({
   reads: [...workloads, Job, Pod],
   documents: [EventsOf],
   options: {
-    window: { description: 'Older events of a refusal say nothing', type: 'string', format: 'duration', default: '1h' },
+    window: { description: 'Older FailedCreate events are ignored', type: 'string', format: 'duration', default: '1h' },
   },
   messages: {
     refused: {
-      text: 'enforces the Pod security standard {standard}, which {pods} violate: {fields}',
+      text: 'enforces PodSecurity {standard}, which {pods} violate: {fields}',
       repair:
-        'kubectl edit {workload} -n {object.name}  # correct the securityContext of its template as the message says',
+        'kubectl edit {workload} -n {object.name}  # correct the securityContext of the Pod template as the message describes',
     },
   },
 
   examine(namespace, { cannotTell, list, older, options, read, report }) {
     const { name } = namespace.metadata;
-    const isMeant = (message: string): boolean => violation.test(message);
-    const { refused, unclear } = refusedWorkloads(name, isMeant, { list, older, read }, options.window);
+    const isViolation = (message: string): boolean => violation.test(message);
+    const { refused, unclear } = refusedWorkloads(name, isViolation, { list, older, read }, options.window);
     const [first, ...others] = refused;
     if (first) {
       const [, standard = '', fields = ''] = violation.exec(first.message) ?? [];
       const { pods, workload, since, related } = describeRefused([first, ...others]);
       return report('refused', { standard, pods, fields: excerpt(fields, 300), workload }, { since, related });
     }
-    if (unclear.length > 0) cannotTell('a workload may lack Pods, and nothing recent says whether it was refused one');
+    if (unclear.length > 0) cannotTell('a workload may lack Pods, and no recent event reports the reason');
   },
 });

@@ -2,7 +2,7 @@ import { defineContract } from 'kubefault/testing';
 import check from './check.ts';
 
 const on = 'Namespace shop';
-const notRefused = 'a workload that was refused a Pod says so';
+const notRefused = 'a workload whose Pod was rejected reports FailedCreate';
 
 export default defineContract(check, {
   pass: [
@@ -19,7 +19,7 @@ export default defineContract(check, {
       {
         on,
         message: 'refused',
-        text: 'enforces the Pod security standard restricted:latest, which Pods of Deployment shop/cart violate: allowPrivilegeEscalation != false (container "cart" must set securityContext.allowPrivilegeEscalation=false), runAsNonRoot != true (pod or container "cart" must set securityContext.runAsNonRoot=true)',
+        text: 'enforces PodSecurity restricted:latest, which Pods of Deployment shop/cart violate: allowPrivilegeEscalation != false (container "cart" must set securityContext.allowPrivilegeEscalation=false), runAsNonRoot != true (pod or container "cart" must set securityContext.runAsNonRoot=true)',
       },
     ],
     'fail-two-workloads': [{ on, message: 'refused' }],

@@ -2,11 +2,11 @@ import { ClusterRole, ClusterRoleBinding, Pod, Role, RoleBinding, ServiceAccount
 import { defineCheck, formatRef, plural, type Ref, toRef } from 'kubefault/sdk';
 import { namedLike, useOf } from './facts.ts';
 
-const optional: readonly string[] = ['system:*'];
+const builtIn: readonly string[] = ['system:*'];
 
 export default defineCheck({
   version: 1,
-  title: 'Every role binding leads from somebody who exists to a role that exists',
+  title: 'Every RoleBinding and ClusterRoleBinding grants an existing role to an existing subject',
   severity: 'low',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/reference/access-authn-authz/rbac/#rolebinding-and-clusterrolebinding',
@@ -15,36 +15,36 @@ export default defineCheck({
   reads: [Role, ClusterRole, ServiceAccount, Pod],
   options: {
     checkSubjects: {
-      description: 'Judge ServiceAccounts among the subjects; users and groups have no objects',
+      description: 'Examine the ServiceAccounts among the subjects. Users and groups are not API objects',
       type: 'boolean',
       default: true,
     },
     ignoreNames: {
-      description:
-        'Names of bindings that are left out, with * for any text; by default those that the API server brings',
+      description: 'Bindings to skip, with * as a wildcard. Default: the bindings that the API server creates',
       type: 'array',
       items: { type: 'string' },
-      default: optional,
+      default: builtIn,
     },
   },
   messages: {
     roleMissing: {
       text: 'grants {role}, which does not exist',
-      repair: 'kubectl delete {object}  # it grants nothing; if an account needs the role, create the role instead',
+      repair:
+        'kubectl delete {object}  # the binding grants nothing. If a subject needs the role, create the role instead',
     },
     roleMissingInUse: {
-      text: 'grants {role}, which does not exist, to {account}, which is that of {pods}',
+      text: 'grants {role}, which does not exist, to {account}, which is used by {pods}',
       severity: 'medium',
       repair: 'kubectl create {kind} {name} -n {namespace} --verb=VERBS --resource=RESOURCES',
     },
-    subjectsMissing: 'grants {role} to nobody who exists: {accounts}',
-    noSubjects: 'grants {role} to nobody',
+    subjectsMissing: 'grants {role} only to subjects that do not exist: {accounts}',
+    noSubjects: 'grants {role}, but has no subjects',
   },
-  repair: 'kubectl set subject {object} --serviceaccount=NAMESPACE:NAME  # or delete the binding, if nobody needs it',
+  repair: 'kubectl set subject {object} --serviceaccount=NAMESPACE:NAME  # or delete the binding, if it is unused',
 
   examine(binding, { get, list, options, report, skip }) {
     const { name, namespace } = binding.metadata;
-    if (namedLike(name, options.ignoreNames)) return skip('has a name that is left out');
+    if (namedLike(name, options.ignoreNames)) return skip('matches ignoreNames');
     const { kind, name: granted = '' } = binding.roleRef ?? {};
     const ref: Ref = kind === 'ClusterRole' ? { kind, name: granted } : { kind: 'Role', namespace, name: granted };
     const role = formatRef(ref);

@@ -14,7 +14,14 @@ export default defineContract(check, {
     'pass-subjects-not-checked',
   ],
   fail: {
-    'fail-role-missing': [{ on, message: 'roleMissing', text: 'grants Role shop/cart, which does not exist' }],
+    'fail-role-missing': [
+      {
+        on,
+        message: 'roleMissing',
+        text: 'grants Role shop/cart, which does not exist',
+        evidence: ['subject ServiceAccount shop/cart'],
+      },
+    ],
     'fail-bindings-alone': [
       { on, message: 'roleMissing' },
       { on, message: 'subjectsMissing' },
@@ -27,7 +34,7 @@ export default defineContract(check, {
       {
         on,
         message: 'roleMissingInUse',
-        text: 'grants Role shop/cart, which does not exist, to ServiceAccount shop/cart, which is that of 1 Pod',
+        text: 'grants Role shop/cart, which does not exist, to ServiceAccount shop/cart, which is used by 1 Pod',
       },
     ],
     'fail-role-missing-for-default': [{ on, message: 'roleMissingInUse' }],
@@ -36,11 +43,11 @@ export default defineContract(check, {
       {
         on: clusterWide,
         message: 'subjectsMissing',
-        text: 'grants ClusterRole cart to nobody who exists: ServiceAccount shpo/cart',
+        text: 'grants ClusterRole cart only to subjects that do not exist: ServiceAccount shpo/cart',
       },
     ],
     'fail-no-namespace-of-subject': [{ on: clusterWide, message: 'subjectsMissing' }],
-    'fail-subjects-null': [{ on, message: 'noSubjects', text: 'grants Role shop/cart to nobody' }],
+    'fail-subjects-null': [{ on, message: 'noSubjects', text: 'grants Role shop/cart, but has no subjects' }],
     'fail-subjects-empty': [{ on, message: 'noSubjects' }],
     'fail-name-like-no-pattern': [{ on: 'RoleBinding shop/x-cart', message: 'roleMissing' }],
     'fail-role-deleted': [{ on: 'RoleBinding role-deleted/operator', message: 'roleMissingInUse' }],
@@ -48,7 +55,9 @@ export default defineContract(check, {
   notApplicable: ['na-brought-by-the-api-server', 'na-own-pattern', 'na-deleted'],
   options: {
     'pass-subjects-not-checked': { checkSubjects: false },
-    'na-own-pattern': { ignoreNames: ['*cart*team'] },
-    'fail-name-like-no-pattern': { ignoreNames: ['system:*', 'x-cart*team', 'x-*-*'] },
+    'na-own-pattern': { ignoreNames: ['*cart*team', 'legacy', 'web*'] },
+    'fail-name-like-no-pattern': {
+      ignoreNames: ['system:*', 'x-cart*team', 'x-*-*', 'cart', 'x-ca*cart', '*cart*cart*'],
+    },
   },
 });

@@ -7,7 +7,7 @@ export const namedLike = (name: string, patterns: readonly string[]): boolean =>
     const [first = '', ...rest] = pattern.split('*');
     const last = rest.pop();
     if (last === undefined) return name === pattern;
-    if (!name.startsWith(first) || !name.endsWith(last) || name.length < first.length + last.length) return false;
+    if (!name.startsWith(first) || !name.endsWith(last)) return false;
     let from = first.length;
     for (const part of rest) {
       const at = name.indexOf(part, from);

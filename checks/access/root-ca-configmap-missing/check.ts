@@ -3,7 +3,7 @@ import { defineCheck, isBeingDeleted, isLive, lastWritten, minorVersion, workloa
 import { waitingPods } from './facts.ts';
 
 const name = 'kube-root-ca.crt';
-const makers = [...workloads, Job, CronJob] as const;
+const controllers = [...workloads, Job, CronJob] as const;
 
 export default defineCheck({
   version: 1,
@@ -12,35 +12,35 @@ export default defineCheck({
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/storage/projected-volumes/#serviceaccounttoken',
   subject: Namespace,
-  reads: [ConfigMap, Pod, ...makers, Cluster],
+  reads: [ConfigMap, Pod, ...controllers, Cluster],
   enriches: [Lease],
   grace: '1m',
   messages: {
     missing: 'lacks ConfigMap kube-root-ca.crt, which every new Pod mounts',
     keyMissing: 'has a ConfigMap kube-root-ca.crt without the key ca.crt, which every new Pod mounts',
     missingUnused: {
-      text: 'lacks ConfigMap kube-root-ca.crt; no Pod and no workload is there to miss it',
+      text: 'lacks ConfigMap kube-root-ca.crt, but has no Pods and no workloads',
       severity: 'low',
     },
     keyMissingUnused: {
-      text: 'has a ConfigMap kube-root-ca.crt without the key ca.crt; no Pod and no workload is there to miss it',
+      text: 'has a ConfigMap kube-root-ca.crt without the key ca.crt, but has no Pods and no workloads',
       severity: 'low',
     },
   },
-  repair: 'Restart kube-controller-manager: it writes the ConfigMap within seconds.',
+  repair: 'Restart kube-controller-manager, which publishes the ConfigMap within seconds.',
   causedBy: { 'control-plane/controller-manager-inactive': 'cluster-wide' },
 
   examine(subject, { cannotTell, get, list, report, skip }) {
     const { metadata, status } = subject;
     const namespace = metadata.name;
-    if (isBeingDeleted(subject) || status?.phase === 'Terminating') return skip('is being deleted');
+    if (isBeingDeleted(subject) || status?.phase === 'Terminating') return skip('is Terminating');
     const found = get(ConfigMap, { namespace, name });
     if (found?.data && 'ca.crt' in found.data) return;
     const minor = minorVersion(get(Cluster, { name: 'cluster' })?.version);
-    if (minor === undefined) return cannotTell('the version of the API server is not known');
-    if (minor < 20) return skip('the API server is older than v1.20, and publishes none');
+    if (minor === undefined) return cannotTell('the API server version is unknown');
+    if (minor < 20) return skip('Kubernetes before v1.20 does not publish kube-root-ca.crt');
     const isUsed = (): boolean =>
-      list(Pod, { namespace }).some(isLive) || makers.some(maker => list(maker, { namespace }).length > 0);
+      list(Pod, { namespace }).some(isLive) || controllers.some(kind => list(kind, { namespace }).length > 0);
     report(
       found ? 'keyMissing' : 'missing',
       {},
@@ -54,8 +54,7 @@ export default defineCheck({
 
   evidence: (_, { get }) => {
     const lease = get(Lease, { namespace: 'kube-system', name: 'kube-controller-manager' });
-    return [
-      `the controller manager, which publishes it, renewed its Lease at ${lease?.spec?.renewTime ?? 'an unknown time'}`,
-    ];
+    const time = lease?.spec?.renewTime ?? 'an unknown time';
+    return [`kube-controller-manager, which publishes the ConfigMap, renewed its Lease at ${time}`];
   },
 });

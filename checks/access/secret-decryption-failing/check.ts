@@ -3,13 +3,13 @@ import { Cluster, Pod } from 'kubefault/resources';
 import { defineCheck, excerpt, isLive, prefetch, staticComponents, toRef } from 'kubefault/sdk';
 
 /**
- * Matches what an API server writes each second while etcd has an object that none of its keys can decrypt. The groups
+ * Matches what an API server logs each second while etcd has an object that none of its keys can decrypt. The groups
  * are the resource, the name with the namespace, and the reason.
  */
 const undecryptable = /unable to transform key \\*"\/registry\/([^"\\]+?)\/([^/"\\]+(?:\/[^/"\\]+)?)\\*": ([^";]+)/;
 
-/** The most objects that are named. If the key is lost, every Secret is concerned. */
-const mostObjects = 10;
+/** If the encryption key is lost, every Secret is affected. */
+const maxObjects = 10;
 
 export default defineCheck({
   version: 1,
@@ -21,15 +21,15 @@ export default defineCheck({
   reads: [Pod],
   documents: [ApiServerReadyz, PodLogSample],
   messages: {
-    noKey: 'its API server cannot decrypt {object} ({reason}), and cannot list {resource}',
+    noKey: 'the API server cannot decrypt {object} ({reason}), and cannot list {resource}',
     keyServiceFails: {
-      text: 'its API server cannot use the service that keeps its keys: /readyz says that {checks} failed',
+      text: 'the API server cannot use its KMS provider: /readyz reports that {checks} failed',
       severity: 'critical',
-      repair: 'Start the KMS plugin that --encryption-provider-config of the API server names.',
+      repair: 'Start the KMS plugin that is configured in --encryption-provider-config of the API server.',
     },
   },
   repair:
-    'Add the former key as the last provider in the file of --encryption-provider-config, and restart each API server.',
+    'Add the previous key as the last provider in the file of --encryption-provider-config, and restart each API server.',
   causedBy: { 'maintenance/etcd-revision-regression': 'cluster-wide' },
 
   examine(_, { derive, older, read, report }) {
@@ -45,12 +45,12 @@ export default defineCheck({
     const found = new Map<string, { readonly resource: string; readonly reason: string; readonly since?: string }>();
     for (const { at: since, text } of keys.flatMap(key => read(PodLogSample, key) ?? [])) {
       const [, resource = '', name = '', reason = ''] = undecryptable.exec(text) ?? [];
-      // After a repair, the errors end at once.
+      // After a repair, the errors stop at once.
       if (!name || (since && older(since, '1m'))) continue;
       const object = `${resource}/${name}`;
       if (!found.has(object)) found.set(object, { resource, reason, ...(since && { since }) });
     }
-    for (const [object, { resource, reason, since }] of [...found].slice(0, mostObjects))
+    for (const [object, { resource, reason, since }] of [...found].slice(0, maxObjects))
       report(
         'noKey',
         { object: excerpt(object), resource, reason: excerpt(reason) },

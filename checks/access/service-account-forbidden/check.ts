@@ -2,23 +2,23 @@ import { PodLog, PodLogSample } from 'kubefault/documents';
 import { Pod } from 'kubefault/resources';
 import { complaintsIn, containersWithoutState, defineCheck, searchedLogs } from 'kubefault/sdk';
 
-/** How an API server refuses a ServiceAccount (k8s.io/apiserver, responsewriters/errors.go). */
+/** The Forbidden error that an API server returns to a ServiceAccount (k8s.io/apiserver, responsewriters/errors.go). */
 const refusal =
   /User "system:serviceaccount:([^":]+):([^":]+)" cannot (\w+) resource "([^"]+)" in API group "([^"]*)" (at the cluster scope|in the namespace "[^"]+")/;
 
-/** The parts of a refusal. Null: the line tells of something else. JSON has a backslash before each quote. */
+/** The parts of a Forbidden error. Null: the line has no such error. JSON has a backslash before each quote. */
 const refusalIn = (text: string): RegExpExecArray | null => refusal.exec(text.replaceAll('\\"', '"'));
 
 export default defineCheck({
   version: 1,
-  title: 'Every ServiceAccount may do what its Pods ask for',
+  title: 'No Pod logs Forbidden errors for its ServiceAccount',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/reference/access-authn-authz/rbac/',
   subject: Pod,
   ignores: ['finished', 'being-deleted'],
   documents: [PodLog, PodLogSample],
-  messages: { forbidden: 'may not {verb} {resource} {where} as ServiceAccount {account}' },
+  messages: { forbidden: 'gets Forbidden: ServiceAccount {account} cannot {verb} {resource} {where}' },
   repair:
     'Allow {verb} on {resource} in a role, and bind the role to ServiceAccount {account}: kubectl create rolebinding --help',
   causedBy: { 'access/role-binding-dangling': 'related', 'access/system-rbac-missing': 'related' },

@@ -5,7 +5,7 @@ import { involved } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'Every ServiceAccount that a workload names exists',
+  title: 'Every ServiceAccount that a workload uses exists',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/',
@@ -15,13 +15,13 @@ export default defineCheck({
   enriches: [Pod, EventsOf],
   grace: '1m',
   since: { written: 'spec' },
-  messages: { missing: 'names ServiceAccount {account}, which does not exist' },
-  repair: 'kubectl create serviceaccount {account} -n {object.namespace}  # then bind the roles that it needs',
+  messages: { missing: 'uses ServiceAccount {account}, which does not exist' },
+  repair: 'kubectl create serviceaccount {account} -n {object.namespace}  # then bind the roles that the Pods need',
   causedBy: { 'control-plane/controller-manager-inactive': 'cluster-wide' },
 
   examine(workload, { cannotTell, get, report, skip }) {
     const { namespace } = workload.metadata;
-    if (!wantsPods(workload)) return skip('wants no Pods');
+    if (!wantsPods(workload)) return skip('has no desired Pods');
     const spec = podSpecOf(workload);
     if (!spec) return cannotTell('has no Pod template');
     // `serviceAccount` is the deprecated name of the same field. The API server keeps both fields equal.
@@ -29,12 +29,11 @@ export default defineCheck({
     if (get(ServiceAccount, { namespace, name: account })) return;
     // The controller manager creates only the ServiceAccount `default`.
     const notCausedBy = account === 'default' ? [] : ['control-plane/controller-manager-inactive'];
-    const data = { account };
-    report('missing', data, {
-      key: account,
-      notCausedBy,
-      related: reader => involved(workload, account, reader),
-    });
+    report(
+      'missing',
+      { account },
+      { key: account, notCausedBy, related: reader => involved(workload, account, reader) },
+    );
   },
 
   *evidence(workload, { list, read }) {

@@ -10,15 +10,16 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'missing',
-        text: 'names ServiceAccount cart, which does not exist',
+        text: 'uses ServiceAccount cart, which does not exist',
+        evidence: [
+          'namespace shop has ServiceAccounts default',
+          '0 of 2 Pods exist',
+          'ReplicaSet cart-5d9c7b at 2026-01-01T11:58:00Z: Error creating: pods "cart-" is forbidden: error looking up service account shop/cart: serviceaccount "cart" not found',
+        ],
       },
     ],
     'fail-default-missing': [
-      {
-        on: 'Deployment shop/cart',
-        message: 'missing',
-        text: 'names ServiceAccount default, which does not exist',
-      },
+      { on: 'Deployment shop/cart', message: 'missing', text: 'uses ServiceAccount default, which does not exist' },
     ],
     'fail-name-empty': missing('Deployment shop/cart'),
     'fail-account-in-other-namespace': missing('Deployment shop/cart'),

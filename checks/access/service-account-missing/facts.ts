@@ -1,7 +1,7 @@
 import { type Job, type Pod, ReplicaSet } from 'kubefault/resources';
 import { livePodsOf, type Reader, type Ref, toRef } from 'kubefault/sdk';
 
-/** Lists what a finding about a ServiceAccount names: the account, and the ReplicaSets and Pods of the workload. */
+/** The related objects of a finding: the ServiceAccount, and the ReplicaSets and Pods of the workload. */
 export function* involved(
   workload: Parameters<typeof livePodsOf>[0],
   account: string,

@@ -16,7 +16,7 @@ const apiServers = { namespace: 'kube-system', labels: { matchLabels: { componen
 
 export default defineCheck({
   version: 2,
-  title: 'Every system component is granted what it cannot work without',
+  title: 'Every system component has the RBAC permissions that it needs',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/reference/access-authn-authz/rbac/#default-roles-and-role-bindings',
@@ -25,22 +25,21 @@ export default defineCheck({
   reads: [ClusterRoleBinding, Role, RoleBinding, ServiceAccount, Pod, Deployment, DaemonSet, Cluster],
   options: {
     matrix: {
-      description:
-        'Other permissions than the built-in ones, by ClusterRole: { "system:coredns": ["list,watch services"] }',
+      description: 'Replaces the required permissions, by ClusterRole: { "system:coredns": ["list,watch services"] }',
       type: 'object',
       additionalProperties: { type: 'array', items: { type: 'string', pattern: '^[a-z,]+ [^ ]+( [^ /]+/[^ /]+)?$' } },
       default: {} as Readonly<Record<string, readonly string[]>>,
     },
   },
   messages: {
-    absent: 'does not exist, and {identity} may not {lacks}',
-    reduced: 'is not enough: {identity} may not {lacks}',
+    absent: 'does not exist, and {identity} is forbidden to {lacks}',
+    reduced: 'does not grant enough: {identity} is forbidden to {lacks}',
     probablyAbsent: {
-      text: 'does not exist, and {identity} may not {lacks}, unless something other than RBAC allows it',
+      text: 'does not exist, and {identity} is forbidden to {lacks}, unless another authorizer allows it',
       confidence: 'suspected',
     },
     probablyReduced: {
-      text: 'is not enough: {identity} may not {lacks}, unless something other than RBAC allows it',
+      text: 'does not grant enough: {identity} is forbidden to {lacks}, unless another authorizer allows it',
       confidence: 'suspected',
     },
   },
@@ -51,7 +50,7 @@ export default defineCheck({
   examine(role, { absent, get, list, options, report, skip }) {
     const name = role?.metadata.name ?? absent?.name ?? '';
     const component = components.get(name);
-    if (!component) return skip('is not the role of a component that is judged here');
+    if (!component) return skip('is not the ClusterRole of an examined component');
     // A component without a ServiceAccount is part of every cluster, even if no Pod shows the component.
     const { account, user } = component.identity;
     const workloads = [Deployment, DaemonSet, Pod].flatMap(of => list(of, { namespace: 'kube-system' }));
@@ -60,7 +59,7 @@ export default defineCheck({
         ? podSpecOf(workload)?.serviceAccountName === account.name
         : `system:${workload.metadata.labels?.['component']}` === name,
     );
-    if (account && own.length === 0 && !get(ServiceAccount, account)) return skip('its component does not exist here');
+    if (account && own.length === 0 && !get(ServiceAccount, account)) return skip('its component is not installed');
     const decidedBy = authorization(list(Pod, apiServers));
     if (decidedBy === 'none') return skip('the API server does not use RBAC');
     const images = own.map(workload => podSpecOf(workload)?.containers?.[0]?.image);

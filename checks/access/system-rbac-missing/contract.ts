@@ -3,7 +3,7 @@ import check from './check.ts';
 
 const coredns = 'ClusterRole system:coredns';
 const scheduler = 'ClusterRole system:kube-scheduler';
-const noSlices = 'system:serviceaccount:kube-system:coredns may not list,watch endpointslices.discovery.k8s.io';
+const noSlices = 'system:serviceaccount:kube-system:coredns is forbidden to list,watch endpointslices.discovery.k8s.io';
 
 export default defineContract(check, {
   pass: [
@@ -17,32 +17,51 @@ export default defineContract(check, {
     'pass-other-permissions',
   ],
   fail: {
-    'fail-coredns-without-slices': [{ on: coredns, message: 'reduced', text: `is not enough: ${noSlices}` }],
+    'fail-coredns-without-slices': [
+      {
+        on: 'ClusterRole system:coredns',
+        message: 'reduced',
+        text: 'does not grant enough: system:serviceaccount:kube-system:coredns is forbidden to list,watch endpointslices.discovery.k8s.io',
+        evidence: ['bound by system:coredns to ServiceAccount coredns'],
+      },
+    ],
     'fail-coredns-role-absent': [
       {
         on: coredns,
         message: 'absent',
-        text: 'does not exist, and system:serviceaccount:kube-system:coredns may not list,watch services; list,watch namespaces; list,watch endpointslices.discovery.k8s.io',
+        text: 'does not exist, and system:serviceaccount:kube-system:coredns is forbidden to list,watch services; list,watch namespaces; list,watch endpointslices.discovery.k8s.io',
       },
     ],
     'fail-old-coredns-without-endpoints': [
       {
         on: coredns,
         message: 'reduced',
-        text: 'is not enough: system:serviceaccount:kube-system:coredns may not list,watch endpoints',
+        text: 'does not grant enough: system:serviceaccount:kube-system:coredns is forbidden to list,watch endpoints',
       },
     ],
-    'fail-account-alone': [{ on: coredns, message: 'probablyAbsent' }],
+    'fail-account-alone': [
+      {
+        on: 'ClusterRole system:coredns',
+        message: 'probablyAbsent',
+        text: 'does not exist, and system:serviceaccount:kube-system:coredns is forbidden to list,watch services; list,watch namespaces; list,watch endpointslices.discovery.k8s.io, unless another authorizer allows it',
+      },
+    ],
     'fail-workload-without-account': [{ on: coredns, message: 'probablyAbsent' }],
     'fail-binding-to-other-namespace': [{ on: coredns, message: 'reduced' }],
-    'fail-subjects-null': [{ on: 'ClusterRole system:node-proxier', message: 'reduced' }],
-    'fail-list-limited-to-names': [{ on: coredns, message: 'reduced', text: `is not enough: ${noSlices}` }],
+    'fail-subjects-null': [
+      {
+        on: 'ClusterRole system:node-proxier',
+        message: 'reduced',
+        text: 'does not grant enough: system:serviceaccount:kube-system:kube-proxy is forbidden to list,watch services; list,watch endpointslices.discovery.k8s.io; get,list,watch nodes',
+      },
+    ],
+    'fail-list-limited-to-names': [{ on: coredns, message: 'reduced', text: `does not grant enough: ${noSlices}` }],
     'fail-granted-in-a-namespace': [{ on: coredns, message: 'reduced' }],
     'fail-webhook-may-allow': [
       {
         on: coredns,
         message: 'probablyReduced',
-        text: `is not enough: ${noSlices}, unless something other than RBAC allows it`,
+        text: `does not grant enough: ${noSlices}, unless another authorizer allows it`,
       },
     ],
     'fail-second-api-server-without-flag': [{ on: coredns, message: 'probablyReduced' }],
@@ -50,7 +69,7 @@ export default defineContract(check, {
       {
         on: scheduler,
         message: 'reduced',
-        text: 'is not enough: system:kube-scheduler may not list,watch nodes; list,watch pods; list,watch namespaces; list,watch persistentvolumes; and 8 more',
+        text: 'does not grant enough: system:kube-scheduler is forbidden to list,watch nodes; list,watch pods; list,watch namespaces; list,watch persistentvolumes; and 8 more',
       },
     ],
     'fail-roles-alone': [
@@ -61,14 +80,33 @@ export default defineContract(check, {
       {
         on: scheduler,
         message: 'reduced',
-        text: 'is not enough: system:kube-scheduler may not create pods/binding',
+        text: 'does not grant enough: system:kube-scheduler is forbidden to create pods/binding',
+      },
+    ],
+    'fail-one-server-without-rbac': [
+      { on: 'ClusterRole system:kube-scheduler', message: 'probablyAbsent' },
+      {
+        on: 'ClusterRole system:kube-controller-manager',
+        message: 'probablyAbsent',
+        text: 'does not exist, and system:kube-controller-manager is forbidden to list,watch nodes; list,watch pods; list,watch namespaces; list,watch serviceaccounts; and 7 more, unless another authorizer allows it',
+      },
+    ],
+    'fail-authorization-config': [
+      { on: scheduler, message: 'probablyAbsent' },
+      { on: 'ClusterRole system:kube-controller-manager', message: 'probablyAbsent' },
+    ],
+    'fail-coredns-of-two-versions': [
+      {
+        on: 'ClusterRole system:coredns',
+        message: 'probablyReduced',
+        text: 'does not grant enough: system:serviceaccount:kube-system:coredns is forbidden to list,watch endpoints; list,watch endpointslices.discovery.k8s.io, unless another authorizer allows it',
       },
     ],
   },
   notApplicable: ['na-no-rbac'],
   options: { 'pass-other-permissions': { matrix: { 'system:coredns': ['list,watch services'] } } },
   healthyWithout: {
-    'ClusterRole rules[].resourceNames': 'a rule that names no objects grants on all of them',
-    'Deployment spec.template.**': 'a workload that does not name the account is not its component',
+    'ClusterRole rules[].resourceNames': 'a rule without resourceNames applies to all objects',
+    'Deployment spec.template.**': 'a workload that does not use the ServiceAccount is not the component',
   },
 });

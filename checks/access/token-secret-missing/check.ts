@@ -13,15 +13,15 @@ import {
 /** Until version 1.24, Kubernetes created a Secret with such a name for each ServiceAccount. */
 const legacyToken = /^(.+)-token-[bcdfghjklmnpqrstvwxz2456789]{5}$/;
 
-/** The old token Secrets that a Pod spec needs. */
-const oldTokensIn = perTemplate(spec => {
+/** The legacy token Secrets that a Pod spec needs. */
+const legacyTokensIn = perTemplate(spec => {
   const names = keyedReferences(spec, 'Secret').flatMap(({ name, optional }) => (optional ? [] : name));
   return [...new Set(names)].filter(name => legacyToken.test(name));
 });
 
 export default defineCheck({
   version: 1,
-  title: 'No Pod waits for an old token Secret of a ServiceAccount',
+  title: 'No Pod waits for a legacy ServiceAccount token Secret',
   severity: 'high',
   profile: 'workloads',
   reference:
@@ -32,15 +32,15 @@ export default defineCheck({
   since: { condition: 'ContainersReady' },
   messages: {
     missing:
-      'needs Secret {secret}, a token of ServiceAccount {account} that does not exist, and Kubernetes no longer creates such Secrets',
+      'needs Secret {secret}, which is not found: Kubernetes no longer creates a token Secret for ServiceAccount {account}',
   },
-  repair: 'kubectl edit {object}  # remove the Secret: each Pod gets a token of its ServiceAccount by itself',
+  repair: 'kubectl edit {object}  # remove the reference to the Secret: each Pod gets a projected token',
 
   examine(pod, { cannotTell, older, read, report, skip }) {
     const { creationTimestamp: since, namespace } = pod.metadata;
-    if (!pod.spec?.containers?.length) return cannotTell('names no container');
-    const tokens = oldTokensIn(pod.spec);
-    if (tokens.length === 0) return skip('needs no old token');
+    if (!pod.spec?.containers?.length) return cannotTell('has no containers');
+    const tokens = legacyTokensIn(pod.spec);
+    if (tokens.length === 0) return skip('needs no legacy token Secret');
     const refused = containerStatuses(pod).flatMap(({ state }) => state?.waiting?.message ?? []);
     // The kubelet repeats an event every few minutes while a volume cannot be mounted.
     const failures = isSetUp(pod) ? [] : startFailures(pod, read(EventsOf, toRef(pod)), ['FailedMount']);
@@ -53,6 +53,6 @@ export default defineCheck({
       report('missing', { secret, account }, { key: secret, related });
     }
     if (missing.length === 0 && !isSetUp(pod))
-      cannotTell('does not run yet, and no event names the Secret', since ? { since, grace: '3m' } : undefined);
+      cannotTell('has not started, and no event names the Secret', since ? { since, grace: '3m' } : undefined);
   },
 });
