@@ -3,7 +3,7 @@ import { defineCheck } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every version in which a custom resource may be stored is still served',
+  title: 'Every stored version of a CustomResourceDefinition is still served',
   severity: 'medium',
   profile: 'platform',
   reference:
@@ -19,12 +19,12 @@ export default defineCheck({
   },
   messages: {
     gone: {
-      text: 'may have objects stored as {version}, which it does not define any more: nobody can read them',
-      repair: 'kubectl edit {object}  # add version {version} again with served: false, then write all objects again',
+      text: 'may have objects stored as {version}, which is missing from spec.versions: such objects cannot be read',
+      repair: 'kubectl edit {object}  # add version {version} again with served: false, then rewrite all objects',
     },
-    notServed: 'may have objects stored as {version}, which is not served any more: a release without it is refused',
+    notServed: 'may have objects stored as {version}, which is no longer served: an update that removes it fails',
     deprecated: {
-      text: 'may have objects stored as {version}, which is deprecated: a release without it will be refused',
+      text: 'may have objects stored as {version}, which is deprecated: an update that removes it fails',
       severity: 'low',
     },
   },
@@ -34,7 +34,7 @@ export default defineCheck({
 
   examine({ spec, status }, { cannotTell, options, report, skip }) {
     const storedVersions = status?.storedVersions;
-    if (!storedVersions) return cannotTell('does not say in which versions its objects may be stored');
+    if (!storedVersions) return cannotTell('does not report status.storedVersions');
     if (storedVersions.length === 0) return skip('has never stored an object');
     const versions = spec?.versions ?? [];
     if (versions.length === 0) return cannotTell('defines no version');
@@ -51,6 +51,6 @@ export default defineCheck({
   evidence: ({ spec }) =>
     (spec?.versions ?? []).map(
       ({ name, served, storage }) =>
-        `${name}: ${served ? 'served' : 'not served'}${storage ? ', new objects are stored so' : ''}`,
+        `${name}: ${served ? 'served' : 'not served'}${storage ? ', storage version' : ''}`,
     ),
 });

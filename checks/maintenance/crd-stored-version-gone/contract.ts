@@ -15,17 +15,30 @@ export default defineContract(check, {
       {
         on,
         message: 'notServed',
-        text: 'may have objects stored as v1alpha1, which is not served any more: a release without it is refused',
+        text: 'may have objects stored as v1alpha1, which is no longer served: an update that removes it fails',
+        evidence: ['v1: served, storage version', 'v1alpha1: not served'],
       },
     ],
-    'fail-not-defined': [{ on, message: 'gone' }],
-    'fail-deprecated': [{ on, message: 'deprecated' }],
+    'fail-not-defined': [
+      {
+        on,
+        message: 'gone',
+        text: 'may have objects stored as v1alpha1, which is missing from spec.versions: such objects cannot be read',
+      },
+    ],
+    'fail-deprecated': [
+      {
+        on,
+        message: 'deprecated',
+        text: 'may have objects stored as v1beta1, which is deprecated: an update that removes it fails',
+      },
+    ],
   },
   notApplicable: ['na-nothing-stored', 'na-being-deleted'],
-  inconclusive: ['inconclusive-no-versions'],
+  inconclusive: ['inconclusive-no-versions', 'inconclusive-no-status'],
   options: { 'pass-deprecated-accepted': { ignoreDeprecated: true } },
   healthyWithout: {
     'CustomResourceDefinition status.storedVersions[]': 'no object is stored in a version that the list does not name',
-    'CustomResourceDefinition spec.versions[].deprecated': 'a version is not deprecated unless it says so',
+    'CustomResourceDefinition spec.versions[].deprecated': 'a version without the field is not deprecated',
   },
 });

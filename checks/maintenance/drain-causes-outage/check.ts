@@ -19,7 +19,7 @@ const repair =
 
 export default defineCheck({
   version: 1,
-  title: 'Every Service with several Pods keeps some of them if one Node is drained',
+  title: 'Every Service with several Pods keeps a Ready Pod if one Node is drained',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/',
@@ -28,7 +28,7 @@ export default defineCheck({
   reads: [Pod, Node],
   options: {
     minAge: {
-      description: 'Age from which the Pods count even if no other Node was Ready when they were created',
+      description: 'Older Pods count even if no other Node was Ready when they were created',
       type: 'string',
       format: 'duration',
       default: '24h',
@@ -41,11 +41,11 @@ export default defineCheck({
   },
   messages: {
     oneNode: {
-      text: 'has all {count} Ready Pods on Node {node}, and loses them together if that Node is drained or fails',
+      text: 'has all {count} Ready Pods on Node {node}, so a drain or failure of that Node causes an outage',
       repair,
     },
     dnsOnOneNode: {
-      text: 'has all {count} Ready Pods of cluster DNS on Node {node}, and loses them together if that Node is drained or fails',
+      text: 'has all {count} Ready Pods of cluster DNS on Node {node}, so a drain or failure of that Node causes an outage',
       severity: 'high',
       repair,
     },
@@ -60,7 +60,7 @@ export default defineCheck({
     const [pod] = pods;
     if (!pod || pods.length < 2) return skip('has fewer than two Ready Pods');
     const [node, ...furtherNodes] = new Set(pods.map(({ spec }) => spec?.nodeName ?? ''));
-    if (!node || furtherNodes.includes('')) return cannotTell('has a Ready Pod that does not name its Node');
+    if (!node || furtherNodes.includes('')) return cannotTell('has a Ready Pod without spec.nodeName');
     if (furtherNodes.length > 0) return;
     const nodes = list(Node);
     const isControlPlane = nodes.some(found => found.metadata.name === node && isControlPlaneNode(found));
@@ -74,11 +74,11 @@ export default defineCheck({
     );
     if (others.length === 0) return skip('has Pods that no other Node can run');
     const since = later(...pods.map(({ metadata }) => metadata.creationTimestamp));
-    if (!since) return cannotTell('has a Pod that does not say when it was created');
+    if (!since) return cannotTell('has a Pod without a creationTimestamp');
     const hadChoice = others.some(
       other => Date.parse(condition(other, 'Ready')?.lastTransitionTime ?? '') < Date.parse(since),
     );
-    // The scheduler keeps the Pods of one workload apart if it can, and not those of several workloads.
+    // The scheduler tries to spread the Pods of one workload, but not the Pods of different workloads.
     const [owner, ...otherOwners] = new Set(pods.map(({ metadata }) => ownerOf({ metadata })?.name));
     const areOfOneWorkload = owner !== undefined && otherOwners.length === 0;
     if (!(hadChoice && areOfOneWorkload) && !older(since, options.minAge))

@@ -8,11 +8,17 @@ export default defineContract(check, {
       {
         on: 'Service shop/cart',
         message: 'oneNode',
-        text: 'has all 2 Ready Pods on Node worker-1, and loses them together if that Node is drained or fails',
+        text: 'has all 2 Ready Pods on Node worker-1, so a drain or failure of that Node causes an outage',
       },
     ],
     'fail-new-pods-on-one-node': [{ on: 'Service shop/cart', message: 'oneNode' }],
-    'fail-dns': [{ on: 'Service kube-system/kube-dns', message: 'dnsOnOneNode' }],
+    'fail-dns': [
+      {
+        on: 'Service kube-system/kube-dns',
+        message: 'dnsOnOneNode',
+        text: 'has all 2 Ready Pods of cluster DNS on Node worker-1, so a drain or failure of that Node causes an outage',
+      },
+    ],
     'fail-dns-on-control-plane': [{ on: 'Service kube-system/kube-dns', message: 'dnsOnOneNode' }],
   },
   notApplicable: [
@@ -24,14 +30,15 @@ export default defineContract(check, {
     'na-headless',
     'na-external',
     'na-being-deleted',
+    'na-other-node-ready-too-late',
   ],
-  inconclusive: ['inconclusive-no-creation-time'],
+  inconclusive: ['inconclusive-no-creation-time', 'inconclusive-no-node-name'],
   options: { 'fail-dns-on-control-plane': { includeControlPlane: true } },
   healthyWithout: {
     'Pod metadata.ownerReferences.**': 'new Pods of several workloads can share a Node by chance',
     'Service spec.selector.**': 'a Service without a selector selects no Pods',
     'Pod metadata.labels.**': 'the Service does not select a Pod without the label',
-    'Pod status.**': 'only Ready Pods serve',
-    'Node status.**': 'only a Ready Node can take the Pods',
+    'Pod status.**': 'only Ready Pods get traffic',
+    'Node status.**': 'only a Ready Node accepts Pods',
   },
 });

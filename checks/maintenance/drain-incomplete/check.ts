@@ -15,23 +15,23 @@ export default defineCheck({
   grace: '30m',
   options: {
     onlyIfEvictionsSeen: {
-      description: 'Leave a Node out that is cordoned and shows no sign of evictions',
+      description: 'Skip a cordoned Node that shows no sign of evictions',
       type: 'boolean',
       default: true,
     },
   },
   messages: {
-    remain: 'is cordoned, and Pods have been evicted from it; {pods} still to go: {reasons}',
+    remain: 'is cordoned and partly drained, with {pods} left: {reasons}',
     mostlyEmpty: {
-      text: 'is cordoned and runs little but daemons; {pods} still to go: {reasons}',
+      text: 'is cordoned and runs mostly DaemonSet and static Pods, with {pods} left to evict: {reasons}',
       confidence: 'suspected',
     },
     deleting: {
-      text: 'is being deleted and drained before that; {pods} still to go: {reasons}',
+      text: 'is being drained for deletion, with {pods} left: {reasons}',
       repair:
-        'kubectl drain {object.name} --ignore-daemonsets --dry-run=server --timeout=10s  # names the Pods that cannot go',
+        'kubectl drain {object.name} --ignore-daemonsets --dry-run=server --timeout=10s  # lists the Pods that block the drain',
     },
-    notDrained: 'is cordoned and not drained; {pods} still to go: {reasons}',
+    notDrained: 'is cordoned and not drained, with {pods} left: {reasons}',
   },
   repair:
     'kubectl drain {object.name} --ignore-daemonsets --timeout=10m  # or end the maintenance: kubectl uncordon {object.name}',
@@ -55,7 +55,7 @@ export default defineCheck({
       pods: plural(remaining.length, 'Pod'),
       reasons: [...new Set(first.map(pod => whyItStays(pod, budgetsOf(pod))))].slice(0, 3).join('; '),
     });
-    const tell = (message: 'deleting' | 'remain' | 'mostlyEmpty' | 'notDrained', since: string | undefined): void =>
+    const reportAs = (message: 'deleting' | 'remain' | 'mostlyEmpty' | 'notDrained', since: string | undefined): void =>
       report(
         message,
         dataWith(() => []),
@@ -69,13 +69,13 @@ export default defineCheck({
         },
       );
     // Only a finalizer delays the deletion of a Node. An autoscaler sets the finalizer, and drains the Node first.
-    if (deleted) return tell('deleting', deleted);
+    if (deleted) return reportAs('deleting', deleted);
     const since = cordonedSince(node);
     const evictions = evictionsOf(here);
     const running = pods.filter(({ status }) => status?.phase === 'Running').length;
-    if (evictions.length > 0) tell('remain', later(since, ...evictions));
-    else if (here.length * 2 < running) tell('mostlyEmpty', since);
-    else if (!options.onlyIfEvictionsSeen) tell('notDrained', since);
+    if (evictions.length > 0) reportAs('remain', later(since, ...evictions));
+    else if (here.length * 2 < running) reportAs('mostlyEmpty', since);
+    else if (!options.onlyIfEvictionsSeen) reportAs('notDrained', since);
   },
 
   evidence: linesOfDrain,

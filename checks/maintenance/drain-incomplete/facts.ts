@@ -12,7 +12,6 @@ import {
   toRef,
 } from 'kubefault/sdk';
 
-/** The budgets that cover a Pod. */
 export const budgetsOver = (
   pod: Pod,
   { list }: Pick<Reader<typeof PodDisruptionBudget>, 'list'>,
@@ -26,7 +25,7 @@ export const evictable = (pod: Pod): boolean =>
   ownerOf(pod)?.kind !== 'DaemonSet';
 
 /**
- * The times when Pods were evicted (RFC 3339). The API server notes the time on each Pod. Undefined: the time is
+ * The times when Pods were evicted (RFC 3339). The API server records the time on each Pod. Undefined: the time is
  * unknown.
  * https://kubernetes.io/docs/concepts/workloads/pods/disruptions/#pod-disruption-conditions
  */
@@ -36,17 +35,17 @@ export const evictionsOf = (pods: readonly Pod[]): readonly (string | undefined)
     return status === 'True' && reason === 'EvictionByEvictionAPI' ? [lastTransitionTime] : [];
   });
 
-/** Says why a Pod stays on its Node, if objects show why: `under PodDisruptionBudget web, which allows no eviction`. */
+/** Why a Pod remains on its Node: `covered by PodDisruptionBudget web, which allows no eviction`. */
 export function whyItStays(pod: Pod, budgets: readonly PodDisruptionBudget[]): string {
   const names = budgets.map(({ metadata }) => metadata.name).join(', ');
   const blocking = budgets.filter(({ status }) => !status?.disruptionsAllowed);
-  if (isBeingDeleted(pod)) return 'there after the end of its grace period';
-  if (budgets.length > 1) return `under several PodDisruptionBudgets (${names})`;
-  if (blocking[0]) return `under PodDisruptionBudget ${names}, which allows no eviction`;
-  if (!ownerOf(pod)) return 'without a controller, which a drain refuses without --force';
+  if (isBeingDeleted(pod)) return 'still Terminating';
+  if (budgets.length > 1) return `covered by several PodDisruptionBudgets (${names})`;
+  if (blocking[0]) return `covered by PodDisruptionBudget ${names}, which allows no eviction`;
+  if (!ownerOf(pod)) return 'has no controller, so kubectl drain needs --force';
   if (pod.spec?.volumes?.some(({ emptyDir }) => emptyDir))
-    return 'with an emptyDir, which a drain refuses without --delete-emptydir-data';
-  return 'for no reason that shows';
+    return 'has an emptyDir volume, so kubectl drain needs --delete-emptydir-data';
+  return 'no visible reason';
 }
 
 /** Lines of evidence: why each Pod remains, and the last events of the Node. The draining program may write events. */

@@ -3,7 +3,7 @@ import { defineCheck, formatDuration, ownerOf } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every long-running Pod has a controller, so that a drain can move it to another Node',
+  title: 'Every long-running Pod has a controller, which recreates the Pod after a drain',
   severity: 'low',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/',
@@ -11,7 +11,7 @@ export default defineCheck({
   ignores: ['finished', 'being-deleted'],
   options: {
     minAge: {
-      description: 'Age from which a Pod without a controller counts; Pods for debugging and builds are younger',
+      description: 'Younger Pods without a controller are skipped, such as debug and build Pods',
       type: 'string',
       format: 'duration',
       default: '24h',
@@ -24,27 +24,27 @@ export default defineCheck({
   },
   messages: {
     alone: {
-      text: 'has no controller: a drain of Node {node} refuses to delete the Pod, and nothing would create it again',
+      text: 'has no controller: kubectl drain {node} cannot delete the Pod without --force, and nothing recreates the Pod',
       repair:
         'kubectl get {object} -o yaml > pod.yaml  # write a Deployment from this file before anybody runs kubectl drain --force',
     },
-    localData: 'keeps data on Node {node} that a drain deletes: {volumes}',
+    localData: 'has emptyDir data that a drain of Node {node} deletes: {volumes}',
   },
   repair: 'kubectl edit {object}  # if the data matters, use a PersistentVolumeClaim instead of emptyDir',
 
   examine(pod, { cannotTell, older, options, report, settings, skip }) {
     const { annotations, creationTimestamp, namespace = '' } = pod.metadata;
     const { nodeName: node, priorityClassName = '', volumes = [] } = pod.spec ?? {};
-    // An operator of the cluster, such as that of OpenShift, creates its critical Pods again.
+    // Cluster operators, as in OpenShift, recreate their critical Pods.
     if (settings.systemNamespaces.includes(namespace) || /^system-.*-critical$/.test(priorityClassName))
-      return skip('belongs to the cluster');
+      return skip('is a system Pod');
     if (annotations?.['kubernetes.io/config.mirror'] !== undefined) return skip('is a static Pod');
-    if (!node) return skip('is on no Node yet');
+    if (!node) return skip('is not scheduled yet');
     const local = volumes.filter(({ emptyDir }) => emptyDir && emptyDir.medium !== 'Memory');
     if (options.includeEmptyDir && local.length > 0)
       report('localData', { node, volumes: local.map(({ name }) => name).join(', ') });
     if (ownerOf(pod)) return;
-    if (!creationTimestamp) return cannotTell('does not say when it was created');
+    if (!creationTimestamp) return cannotTell('has no creationTimestamp');
     if (!older(creationTimestamp, options.minAge)) return skip(`is younger than ${formatDuration(options.minAge)}`);
     report('alone', { node }, { since: creationTimestamp });
   },

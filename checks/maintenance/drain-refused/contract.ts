@@ -10,14 +10,14 @@ export default defineContract(check, {
       {
         on,
         message: 'alone',
-        text: 'has no controller: a drain of Node worker-1 refuses to delete the Pod, and nothing would create it again',
+        text: 'has no controller: kubectl drain worker-1 cannot delete the Pod without --force, and nothing recreates the Pod',
       },
     ],
     'fail-data-on-disk': [
       {
         on: 'ReplicaSet shop/cart',
         message: 'localData',
-        text: 'keeps data on Node worker-1 that a drain deletes: work',
+        text: 'has emptyDir data that a drain of Node worker-1 deletes: work',
       },
     ],
   },
@@ -25,7 +25,7 @@ export default defineContract(check, {
   inconclusive: ['inconclusive-no-creation-time'],
   options: { 'fail-data-on-disk': { includeEmptyDir: true }, 'pass-data-in-memory': { includeEmptyDir: true } },
   healthyWithout: {
-    'Pod spec.nodeName': 'a Pod that is on no Node is not in the way of a drain',
+    'Pod spec.nodeName': 'an unscheduled Pod blocks no drain',
     'Pod spec.(volumes[].emptyDir)': 'only emptyDir volumes lose their data',
   },
 });

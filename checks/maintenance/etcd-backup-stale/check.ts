@@ -2,7 +2,7 @@ import { EventsOf } from 'kubefault/documents';
 import { CronJob, Job } from 'kubefault/resources';
 import { defineCheck, formatEvent, longestPause, type Reader, toRef } from 'kubefault/sdk';
 
-/** Does a CronJob save snapshots of etcd? Its name or its commands say so. */
+/** Does the name or a command of a CronJob show that the CronJob saves etcd snapshots? */
 function savesEtcd({ metadata: { name }, spec }: CronJob): boolean {
   const containers = spec?.jobTemplate?.spec?.template?.spec?.containers ?? [];
   const commands = containers.flatMap(({ command = [], args = [] }) => [...command, ...args]).join(' ');
@@ -14,7 +14,7 @@ function savesEtcd({ metadata: { name }, spec }: CronJob): boolean {
 
 export default defineCheck({
   version: 2,
-  title: 'Every CronJob that backs up etcd has succeeded lately',
+  title: 'Every CronJob that backs up etcd has succeeded recently',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#backing-up-an-etcd-cluster',
@@ -23,13 +23,13 @@ export default defineCheck({
   enriches: [Job, EventsOf],
   options: {
     maxAge: {
-      description: 'Age of the last backup that is normal. A backup that runs less than daily may be older',
+      description: 'Maximum age of the last backup. A less frequent schedule raises this limit',
       type: 'string',
       format: 'duration',
       default: '30h',
     },
     cronJob: {
-      description: 'namespace/name of a CronJob that backs up etcd, if neither its name nor its command says so',
+      description: 'namespace/name of a CronJob that backs up etcd, if neither its name nor its command shows that',
       type: 'string',
       default: '',
     },
@@ -43,7 +43,7 @@ export default defineCheck({
     },
   },
   repair:
-    'kubectl create job --from=cronjob/{object.name} -n {object.namespace} etcd-backup-now  # its log says what fails',
+    'kubectl create job --from=cronjob/{object.name} -n {object.namespace} etcd-backup-now  # the log of the Job shows the error',
   causedBy: { 'workload/job-failed': 'related', 'workload/cronjob-not-running': 'same-object' },
 
   examine(cronJob, { cannotTell, older, options, report, skip }) {
@@ -52,8 +52,8 @@ export default defineCheck({
     if (!isNamed && !savesEtcd(cronJob)) return skip('does not back up etcd');
     const last = status?.lastSuccessfulTime;
     const from = last ?? metadata.creationTimestamp;
-    if (!from) return cannotTell('does not say when it was created');
-    // A quarter of the pause is time for the backup itself.
+    if (!from) return cannotTell('has no creationTimestamp');
+    // A quarter of the interval is added for the backup itself.
     const limit = Math.max(options.maxAge, 1.25 * (longestPause(spec?.schedule) ?? 0));
     if (!older(from, limit)) return;
     const at = {

@@ -4,17 +4,32 @@ import check from './check.ts';
 const on = 'CronJob kube-system/etcd-backup';
 
 export default defineContract(check, {
-  pass: ['pass-last-night', 'pass-weekly', 'pass-new'],
+  pass: ['pass-last-night', 'pass-weekly', 'pass-new', 'pass-monthly', 'pass-quarterly', 'pass-hourly'],
   fail: {
-    'fail-stale': [{ on, message: 'stale', text: 'has not backed up etcd since 2025-12-30T02:01:00Z' }],
-    'fail-suspended': [{ on, message: 'suspended' }],
+    'fail-stale': [
+      {
+        on,
+        message: 'stale',
+        text: 'has not backed up etcd since 2025-12-30T02:01:00Z',
+        evidence: ['2026-01-01T11:30:00Z FailedCreate: Error creating job: exceeded quota: jobs'],
+      },
+    ],
+    'fail-suspended': [
+      { on, message: 'suspended', text: 'is suspended, and has not backed up etcd since 2025-12-30T02:01:00Z' },
+    ],
     'fail-by-command': [{ on: 'CronJob kube-system/nightly', message: 'never', text: 'has never backed up etcd' }],
     'fail-named-in-options': [{ on: 'CronJob backup/nightly', message: 'stale' }],
+    'fail-monthly': [{ on: 'CronJob kube-system/etcd-snapshot', message: 'stale' }],
+    'fail-quarterly': [{ on: 'CronJob kube-system/backup-etcd', message: 'stale' }],
+    'fail-hourly': [
+      { on: 'CronJob kube-system/snapshot-etcd', message: 'stale' },
+      { on: 'CronJob kube-system/hourly', message: 'stale' },
+    ],
   },
   notApplicable: ['na-other-cronjob', 'na-being-deleted'],
   inconclusive: ['inconclusive-no-time'],
   options: { 'fail-named-in-options': { cronJob: 'backup/nightly' } },
   healthyWithout: {
-    'CronJob spec.(jobTemplate.spec.template.spec.containers[].command[])': 'the command says what the CronJob does',
+    'CronJob spec.(jobTemplate.spec.template.spec.containers[].command[])': 'the command shows what the CronJob does',
   },
 });

@@ -4,7 +4,7 @@ import { defineCheck, isControlPlaneNode, machineOf, needsPrivilegedPods } from 
 
 export default defineCheck({
   version: 1,
-  title: 'Every snapshot of etcd is whole',
+  title: 'Every etcd snapshot has a valid checksum',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#backing-up-an-etcd-cluster',
@@ -12,18 +12,18 @@ export default defineCheck({
   ignores: ['being-deleted'],
   documents: [EtcdSnapshots],
   messages: {
-    broken: 'has a snapshot of etcd that cannot be restored: {file} ({bytes} bytes) is incomplete or changed',
+    broken: 'has an etcd snapshot that cannot be restored: {file} ({bytes} bytes) is truncated or corrupt',
   },
   repair:
     'etcdctl snapshot save {file}  # on Node {object.name}, and check the new file: etcdutl snapshot status {file}',
 
   examine(node, { cannotTell, read, report, skip }) {
-    if (!isControlPlaneNode(node)) return skip('is no control plane Node');
+    if (!isControlPlaneNode(node)) return skip('is not a control plane Node');
     const key = machineOf(node);
     if (!key) return cannotTell('does not report its machineID or bootID');
     const snapshots = read(EtcdSnapshots, key);
     if (!snapshots) return skip(needsPrivilegedPods);
-    if (snapshots.length === 0) return skip('has no snapshot in the usual folders');
+    if (snapshots.length === 0) return skip('has no etcd snapshot in the usual directories');
     for (const { bytes, file, isWhole } of snapshots) if (!isWhole) report('broken', { file, bytes }, { key: file });
   },
 });

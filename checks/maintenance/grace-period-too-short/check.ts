@@ -4,7 +4,7 @@ import { type Container, defineCheck, madeByOther, podSpecOf, wantsPods, workloa
 /** Matches `sleep 15` in the command of a hook, also within a shell script. */
 const sleepCommand = /(?:^|[\s;&|])sleep\s+(\d+)s?(?:$|[\s;&|])/;
 
-/** How long the preStop hook of a container sleeps, in seconds. 0: the hook does not say. */
+/** How long the preStop hook of a container sleeps, in seconds. 0: no sleep was found. */
 function sleepBeforeStop({ lifecycle }: Container): number {
   const { sleep, exec } = lifecycle?.preStop ?? {};
   return sleep?.seconds ?? Number(sleepCommand.exec(exec?.command?.join(' ') ?? '')?.[1] ?? 0);
@@ -12,7 +12,7 @@ function sleepBeforeStop({ lifecycle }: Container): number {
 
 export default defineCheck({
   version: 1,
-  title: 'Every Pod has enough time to stop in order',
+  title: 'Every Pod has enough time to terminate gracefully',
   severity: 'low',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination',
@@ -20,18 +20,17 @@ export default defineCheck({
   ignores: ['finished', 'being-deleted'],
   messages: {
     hookTooLong:
-      'gives its Pods {grace}s to stop, and the preStop hook of container {container} sleeps for {sleep}s of them',
-    none: 'gives its Pods 0s to stop, so a new Pod can start while the old Pod of the same name still runs',
+      'has terminationGracePeriodSeconds {grace}, but the preStop hook of container {container} sleeps for {sleep}s',
+    none: 'has terminationGracePeriodSeconds 0, so two Pods with the same name can run at the same time',
   },
-  repair:
-    'kubectl edit {object}  # raise terminationGracePeriodSeconds above the hook and the time that the program needs',
+  repair: 'kubectl edit {object}  # raise terminationGracePeriodSeconds to cover the preStop hook and the shutdown',
 
   examine(object, { cannotTell, report, skip }) {
     const made = madeByOther(object);
     if (made) return skip(made);
-    if (object.kind !== 'Pod' && !wantsPods(object)) return skip('wants no Pods');
+    if (object.kind !== 'Pod' && !wantsPods(object)) return skip('has no desired Pods');
     const spec = podSpecOf(object);
-    if (!spec?.containers?.length) return cannotTell('names no container');
+    if (!spec?.containers?.length) return cannotTell('has no containers');
     const grace = spec.terminationGracePeriodSeconds ?? 30;
     if (grace === 0 && object.kind === 'StatefulSet') return report('none', {});
     for (const container of spec.containers) {

@@ -8,19 +8,30 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'hookTooLong',
-        text: 'gives its Pods 10s to stop, and the preStop hook of container cart sleeps for 15s of them',
+        text: 'has terminationGracePeriodSeconds 10, but the preStop hook of container cart sleeps for 15s',
       },
     ],
     'fail-default-grace': [{ on: 'Pod shop/cart', message: 'hookTooLong' }],
     'fail-sleep-action': [{ on: 'CronJob shop/report', message: 'hookTooLong' }],
-    'fail-no-time': [{ on: 'StatefulSet shop/db', message: 'none' }],
+    'fail-no-time': [
+      {
+        on: 'StatefulSet shop/db',
+        message: 'none',
+        text: 'has terminationGracePeriodSeconds 0, so two Pods with the same name can run at the same time',
+      },
+    ],
+    'fail-shell-operators': [
+      { on: 'Pod shop/cart', message: 'hookTooLong' },
+      { on: 'Pod shop/cart', message: 'hookTooLong' },
+      { on: 'Pod shop/cart', message: 'hookTooLong' },
+    ],
   },
   notApplicable: ['na-made-by-others', 'na-scaled-to-zero', 'na-finished'],
   inconclusive: ['inconclusive-no-container'],
   healthyWithout: {
-    '* **.lifecycle.(preStop.exec.command[])': 'a container without such a hook stops at once',
-    '* **.lifecycle.(preStop.sleep.seconds)': 'a container without such a hook stops at once',
-    '* **.lifecycle': 'a container without such a hook stops at once',
+    '* **.lifecycle.(preStop.exec.command[])': 'a container without a preStop hook gets SIGTERM at once',
+    '* **.lifecycle.(preStop.sleep.seconds)': 'a container without a preStop hook gets SIGTERM at once',
+    '* **.lifecycle': 'a container without a preStop hook gets SIGTERM at once',
     '* **.terminationGracePeriodSeconds': 'the default is 30 seconds',
   },
 });

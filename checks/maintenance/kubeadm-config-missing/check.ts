@@ -9,7 +9,7 @@ const keys: ReadonlyMap<string, string> = new Map([
 
 export default defineCheck({
   version: 1,
-  title: 'Every ConfigMap that kubeadm needs to upgrade the cluster and to add Nodes is there',
+  title: 'Every ConfigMap that kubeadm upgrade and kubeadm join need exists and is valid',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/',
@@ -18,10 +18,10 @@ export default defineCheck({
   reads: [Pod],
   keeps: ['ConfigMap kube-system/kubeadm-config data.ClusterConfiguration'],
   messages: {
-    missing: 'does not exist, so kubeadm can neither upgrade the cluster nor add Nodes',
-    keyMissing: 'has no key {key}, so kubeadm can neither upgrade the cluster nor add Nodes',
+    missing: 'does not exist, so kubeadm upgrade and kubeadm join fail',
+    keyMissing: 'has no key {key}, so kubeadm upgrade and kubeadm join fail',
     invalid: {
-      text: 'is no valid YAML, so kubeadm can neither upgrade the cluster nor add Nodes: {error} in line {line}',
+      text: 'is not valid YAML, so kubeadm upgrade and kubeadm join fail: {error} in line {line}',
       repair: 'kubectl edit {object}  # correct line {line} of the text under {key}',
     },
   },
@@ -31,14 +31,14 @@ export default defineCheck({
   examine(configMap, { absent, list, report, skip }) {
     const { namespace, name } = configMap?.metadata ?? absent ?? {};
     const key = keys.get(name ?? '');
-    if (namespace !== 'kube-system' || !key) return skip('is not of kubeadm');
+    if (namespace !== 'kube-system' || !key) return skip('is not a kubeadm ConfigMap');
     const { data = {} } = configMap ?? {};
     if (!Object.hasOwn(data, key)) {
       const pods = list(Pod, { namespace });
       const isOfKubeadm = pods.some(({ metadata: { annotations = {} } }) =>
         Object.keys(annotations).some(annotation => annotation.startsWith('kubeadm.kubernetes.io/')),
       );
-      if (!isOfKubeadm) return skip('is not needed: no component of the control plane was made by kubeadm');
+      if (!isOfKubeadm) return skip('is not needed: kubeadm did not create the control plane');
       return configMap ? report('keyMissing', { key }) : report('missing', {});
     }
     // The text of kubelet-config stays masked.

@@ -11,14 +11,26 @@ export default defineContract(check, {
       {
         on: kubeadm,
         message: 'missing',
-        text: 'does not exist, so kubeadm can neither upgrade the cluster nor add Nodes',
+        text: 'does not exist, so kubeadm upgrade and kubeadm join fail',
       },
     ],
-    'fail-key-missing': [{ on: kubelet, message: 'keyMissing' }],
-    'fail-invalid': [{ on: kubeadm, message: 'invalid' }],
+    'fail-key-missing': [
+      {
+        on: kubelet,
+        message: 'keyMissing',
+        text: 'has no key kubelet, so kubeadm upgrade and kubeadm join fail',
+      },
+    ],
+    'fail-invalid': [
+      {
+        on: kubeadm,
+        message: 'invalid',
+        text: 'is not valid YAML, so kubeadm upgrade and kubeadm join fail: bad indent in line 3',
+      },
+    ],
   },
   notApplicable: ['na-other-installer'],
   healthyWithout: {
-    'Pod metadata.annotations': 'the annotation says that kubeadm has made the control plane',
+    'Pod metadata.annotations': 'the annotation shows that kubeadm created the control plane',
   },
 });

@@ -7,7 +7,7 @@ const frozen = /apt\.kubernetes\.io|yum\.kubernetes\.io|packages\.cloud\.google\
 
 export default defineCheck({
   version: 1,
-  title: 'Every Node gets its packages from a repository with new versions',
+  title: 'Every Node uses a Kubernetes package repository that offers new versions',
   severity: 'low',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/change-package-repository/',
@@ -15,9 +15,9 @@ export default defineCheck({
   ignores: ['being-deleted'],
   documents: [NodeSettings],
   messages: {
-    frozen: 'gets the packages of Kubernetes from a repository without new versions: {source}',
+    frozen: 'uses a frozen legacy repository for Kubernetes packages: {source}',
     otherMinor: {
-      text: 'gets the packages of Kubernetes from {source}, which does not have {version}',
+      text: 'gets Kubernetes packages from {source}, which does not have {version}',
       severity: 'high',
     },
   },
@@ -29,7 +29,7 @@ export default defineCheck({
     if (!settings) return;
     const sources = settings.packageSources?.split('\n') ?? [];
     const [first] = sources;
-    if (!first) return skip('has no package repository of Kubernetes');
+    if (!first) return skip('has no Kubernetes package repository');
     const source = sources.find(line => frozen.test(line));
     if (source) report('frozen', { source: urlIn(source) });
     const target = minorVersion(targetVersion);
@@ -39,5 +39,5 @@ export default defineCheck({
   },
 });
 
-/** The address in a line of a source, without a user. */
-const urlIn = (line: string): string => /https?:\/\/(?:[^/\s@]*@)?(\S+)/.exec(line)?.[1] ?? 'an unknown address';
+/** The URL in a line of a package source, without scheme and credentials. */
+const urlIn = (line: string): string => /https?:\/\/(?:[^/\s@]*@)?(\S+)/.exec(line)?.[1] ?? 'an unknown URL';

@@ -4,14 +4,30 @@ import check from './check.ts';
 const on = 'Node cp-1';
 
 export default defineContract(check, {
-  pass: ['pass-community'],
+  pass: ['pass-community', 'pass-planned-version-offered'],
   fail: {
-    'fail-frozen': [{ on, message: 'frozen' }],
-    'fail-other-minor': [{ on, message: 'otherMinor' }],
+    'fail-frozen': [
+      { on, message: 'frozen', text: 'uses a frozen legacy repository for Kubernetes packages: apt.kubernetes.io/' },
+    ],
+    'fail-other-minor': [
+      {
+        on,
+        message: 'otherMinor',
+        text: 'gets Kubernetes packages from pkgs.k8s.io/core:/stable:/v1.34/deb/, which does not have v1.35',
+      },
+    ],
+    'fail-other-frozen-urls': [
+      { on, message: 'frozen' },
+      { on: 'Node cp-2', message: 'frozen' },
+      { on: 'Node cp-3', message: 'frozen' },
+    ],
   },
   notApplicable: ['na-no-repository', 'na-no-machine'],
   inconclusive: ['inconclusive-no-machine', 'inconclusive-not-recorded'],
-  settings: { 'fail-other-minor': { targetVersion: 'v1.35.0' } },
+  settings: {
+    'pass-planned-version-offered': { targetVersion: 'v1.35.0' },
+    'fail-other-minor': { targetVersion: 'v1.35.0' },
+  },
   healthyWithout: {
     'Document json.(packageSources)': 'a Node can have no package manager',
   },

@@ -3,7 +3,7 @@ import { defineCheck, isVirtualNode, minorVersion, nameSomeNodes, parseVersion, 
 
 export default defineCheck({
   version: 1,
-  title: 'No planned upgrade skips a minor version, goes back, or leaves a kubelet too old',
+  title: 'No planned upgrade skips a minor version, is a downgrade, or leaves a kubelet too old',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/releases/version-skew-policy/',
@@ -11,15 +11,15 @@ export default defineCheck({
   reads: [Node],
   messages: {
     skips: {
-      text: 'is to be upgraded from {current} to {target}, and the minor versions between them cannot be skipped',
+      text: 'the planned upgrade from {current} to {target} skips a minor version',
       repair: 'Upgrade to {next} first, and from there one minor version at a time.',
     },
     goesBack: {
-      text: 'is to be upgraded to {target}, which is older than the present version {current}',
-      repair: 'Correct cluster.targetVersion in the configuration. Kubernetes does not support a way back.',
+      text: 'the planned version {target} is a downgrade from {current}',
+      repair: 'Correct cluster.targetVersion in the configuration. Kubernetes does not support downgrades.',
     },
     kubeletsTooOld: {
-      text: 'is to be upgraded to {target}, which does not support {kubelets} of v1.{oldest}',
+      text: 'the planned version {target} exceeds the supported version skew for {kubelets} (oldest: v1.{oldest})',
       repair: 'Upgrade the kubelets of these Nodes first: {nodes}',
     },
   },
@@ -31,7 +31,7 @@ export default defineCheck({
     const target = minorVersion(targetVersion);
     const current = minorVersion(version);
     if (target === undefined || current === undefined)
-      return cannotTell('the present or the planned version is unknown');
+      return cannotTell('the current or the planned version is unknown');
     const data = { current: version, target: targetVersion };
     const patch = parseVersion(targetVersion)?.patch ?? Number.POSITIVE_INFINITY;
     if (target < current || (target === current && patch < (parseVersion(version)?.patch ?? 0)))
@@ -42,7 +42,7 @@ export default defineCheck({
       .filter(node => !isVirtualNode(node))
       .map(node => ({ node, minor: minorVersion(node.status?.nodeInfo?.kubeletVersion) }));
     if (kubelets.some(({ minor }) => minor === undefined)) cannotTell('the version of a kubelet is unknown');
-    // A kubelet below v1.25 may be two minors behind, and later kubelets three.
+    // A kubelet below v1.25 may be two minor versions behind, and later kubelets three.
     const tooOld = kubelets.filter(({ minor = target }) => target - minor > (minor < 25 ? 2 : 3));
     if (tooOld.length === 0) return;
     const nodes = nameSomeNodes(tooOld.map(({ node }) => node));

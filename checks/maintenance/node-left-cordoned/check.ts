@@ -22,7 +22,7 @@ export default defineCheck({
       default: [] as readonly string[],
     },
   },
-  messages: { cordoned: 'is cordoned, and no new Pod is placed there' },
+  messages: { cordoned: 'is cordoned (SchedulingDisabled), and accepts no new Pods' },
   repair: 'kubectl uncordon {object.name}',
 
   examine(node, { options, report }) {
@@ -41,8 +41,8 @@ export default defineCheck({
     const { cpu = '(unknown)', memory = '(unknown)' } = node.status?.allocatable ?? {};
     return [
       ...writers.slice(0, 1).map(({ manager, time }) => `last changed by ${manager} at ${time ?? 'an unknown time'}`),
-      `${plural(pods.length, 'Pod')} there, ${daemons.length} of them of DaemonSets or static`,
-      `withheld: CPU ${cpu}, memory ${memory}`,
+      `${plural(pods.length, 'Pod')} on the Node, ${daemons.length} of them DaemonSet or static Pods`,
+      `allocatable: CPU ${cpu}, memory ${memory}`,
     ];
   },
 });

@@ -18,7 +18,7 @@ export default defineCheck({
   ignores: ['being-deleted'],
   options: {
     firstWithoutContainerd1: {
-      description: 'The first minor of Kubernetes whose kubelet does not start with containerd 1',
+      description: 'The first Kubernetes minor version whose kubelet does not start with containerd 1',
       type: 'integer',
       default: 38,
     },
@@ -26,21 +26,21 @@ export default defineCheck({
   messages: {
     containerd: {
       text: 'runs {runtime}, and the kubelet of {target} needs containerd 2',
-      repair: 'Upgrade containerd to 2.x before the kubelet, or replace the Node by a Node with a newer image.',
+      repair: 'Upgrade containerd to 2.x before the kubelet, or replace the Node with a Node that has a newer image.',
     },
     cgroup: {
       text: 'runs {system}, which uses cgroup v1 by default, and the kubelet of {target} does not start with cgroup v1',
       confidence: 'suspected',
     },
   },
-  repair: 'Replace the Node by a Node with a newer operating system, or set failCgroupV1: false for its kubelet.',
+  repair: 'Replace the Node with a Node that has a newer operating system, or set failCgroupV1: false for its kubelet.',
 
   examine(node, { cannotTell, options, report, settings: { targetVersion }, skip }) {
     if (!targetVersion) return skip('has no planned upgrade: cluster.targetVersion is not set');
     if (isVirtualNode(node)) return skip('is a virtual Node');
     const target = minorVersion(targetVersion);
     const { containerRuntimeVersion: runtime, osImage: system } = node.status?.nodeInfo ?? {};
-    if (!runtime || !system || target === undefined) return cannotTell('does not name its runtime and its system');
+    if (!runtime || !system || target === undefined) return cannotTell('its container runtime or OS image is unknown');
     const data = { runtime: runtime.replace('://', ' '), system, target: targetVersion };
     if (runtime.startsWith('containerd://1.') && target >= options.firstWithoutContainerd1) report('containerd', data);
     // https://kubernetes.io/docs/concepts/architecture/cgroups/#deprecation-of-cgroup-v1

@@ -18,10 +18,17 @@ export default defineContract(check, {
       },
     ],
     'fail-cgroup-v1-of-enterprise-linux': [{ on, message: 'cgroup' }],
+    'fail-cgroup-v1-of-other-systems': Array.from(
+      { length: 9 },
+      (_, i) => ({ on: `Node worker-${i + 1}`, message: 'cgroup' }) as const,
+    ),
   },
   notApplicable: ['na-no-plan', 'na-virtual-node', 'na-being-deleted'],
-  inconclusive: ['inconclusive-no-runtime'],
+  inconclusive: ['inconclusive-no-runtime', 'inconclusive-no-os-image', 'inconclusive-unknown-target'],
   settings: {
+    'fail-cgroup-v1-of-other-systems': { targetVersion: 'v1.35.0' },
+    'inconclusive-unknown-target': { targetVersion: 'latest' },
+    'inconclusive-no-os-image': { targetVersion: 'v1.35.0' },
     'pass-supported': { targetVersion: 'v1.38.0' },
     'pass-containerd-1-still-supported': { targetVersion: 'v1.37.0' },
     'pass-cgroup-v1-still-supported': { targetVersion: 'v1.34' },

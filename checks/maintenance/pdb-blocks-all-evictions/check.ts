@@ -15,7 +15,7 @@ const keepOne = 'kubectl delete pdb BUDGET -n {object.namespace}  # keep only on
 
 export default defineCheck({
   version: 1,
-  title: 'Every PodDisruptionBudget lets a Pod be evicted while all its Pods are healthy',
+  title: 'Every PodDisruptionBudget allows an eviction if all its Pods are healthy',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/tasks/run-application/configure-pdb/',
@@ -23,14 +23,14 @@ export default defineCheck({
   ignores: ['being-deleted'],
   reads: [...budgeted, Node],
   messages: {
-    blocksAll: 'allows no eviction, however healthy its Pods are: {limit}',
-    blocksDrain: { text: 'allows no eviction, however healthy its Pods are, and {drain}: {limit}', severity: 'high' },
+    blocksAll: 'allows no eviction even if all Pods are healthy: {limit}',
+    blocksDrain: { text: 'allows no eviction even if all Pods are healthy, and {drain}: {limit}', severity: 'high' },
     overlaps: {
-      text: 'covers {pods} together with {others}, and a Pod under two budgets cannot be evicted',
+      text: 'shares {pods} with PodDisruptionBudget {others}, and a Pod with more than one PodDisruptionBudget cannot be evicted',
       repair: keepOne,
     },
     overlapsDrain: {
-      text: 'covers {pods} together with {others}, and a Pod under two budgets cannot be evicted; {drain}',
+      text: 'shares {pods} with PodDisruptionBudget {others}, and a Pod with more than one PodDisruptionBudget cannot be evicted; {drain}',
       severity: 'high',
       repair: keepOne,
     },
@@ -44,7 +44,7 @@ export default defineCheck({
     const { wanted, evictions, limit } = allowanceOf(budget, pods, { get });
     if (wanted === 0 && pods.some(ownerOf)) return skip('the workloads of its Pods are scaled to 0');
     const drainOf = (some: readonly Pod[]): string | undefined => drainAhead(some, settings.targetVersion, { list });
-    // A budget with `maxUnavailable` counts only Pods that have a controller.
+    // `maxUnavailable` counts only Pods that have a controller.
     const limits = pods.every(ownerOf) ? { min: 'null', max: 1 } : { min: pods.length - 1, max: 'null' };
     const data = { limit, ...limits };
     if (evictions === 0)

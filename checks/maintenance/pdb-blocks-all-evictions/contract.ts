@@ -20,14 +20,18 @@ export default defineContract(check, {
       {
         on,
         message: 'blocksAll',
-        text: 'allows no eviction, however healthy its Pods are: minAvailable 1 of 1 wanted Pod',
+        text: 'allows no eviction even if all Pods are healthy: minAvailable 1 of 1 wanted Pod',
+        evidence: [
+          'status: 1 of 1 expected Pod healthy, 1 desired; 0 evictions allowed',
+          'Pod shop/web-5d8f6-a is Running, Ready True',
+        ],
       },
     ],
     'fail-half-of-one': [
       {
         on,
         message: 'blocksAll',
-        text: 'allows no eviction, however healthy its Pods are: minAvailable 50% is 1 of 1 wanted Pod',
+        text: 'allows no eviction even if all Pods are healthy: minAvailable 50% is 1 of 1 wanted Pod',
       },
     ],
     'fail-whole-percentage': [{ on, message: 'blocksAll' }],
@@ -39,7 +43,7 @@ export default defineContract(check, {
       {
         on,
         message: 'blocksAll',
-        text: 'allows no eviction, however healthy its Pods are: neither minAvailable nor maxUnavailable is set',
+        text: 'allows no eviction even if all Pods are healthy: neither minAvailable nor maxUnavailable is set',
       },
     ],
     'fail-empty-selector': [{ on, message: 'blocksAll' }],
@@ -49,7 +53,7 @@ export default defineContract(check, {
       {
         on,
         message: 'blocksAll',
-        text: 'allows no eviction, however healthy its Pods are: minAvailable 50% counts Pods of controllers, and none has one',
+        text: 'allows no eviction even if all Pods are healthy: minAvailable 50% counts Pods of controllers, and none has one',
       },
     ],
     'fail-stateful-set': [{ on, message: 'blocksAll' }],
@@ -59,26 +63,30 @@ export default defineContract(check, {
       {
         on,
         message: 'blocksDrain',
-        text: 'allows no eviction, however healthy its Pods are, and Node worker-1 is cordoned: minAvailable 1 of 1 wanted Pod',
+        text: 'allows no eviction even if all Pods are healthy, and Node worker-1 is cordoned: minAvailable 1 of 1 wanted Pod',
       },
     ],
     'fail-upgrade-announced': [
       {
         on,
         message: 'blocksDrain',
-        text: 'allows no eviction, however healthy its Pods are, and the upgrade to v1.35.0 drains its Nodes: minAvailable 1 of 1 wanted Pod',
+        text: 'allows no eviction even if all Pods are healthy, and the upgrade to v1.35.0 drains its Nodes: minAvailable 1 of 1 wanted Pod',
       },
     ],
     'fail-two-budgets': [
       {
         on,
         message: 'overlaps',
-        text: 'covers 3 Pods together with all, and a Pod under two budgets cannot be evicted',
+        text: 'shares 3 Pods with PodDisruptionBudget all, and a Pod with more than one PodDisruptionBudget cannot be evicted',
       },
       { on: 'PodDisruptionBudget shop/all', message: 'overlaps' },
     ],
     'fail-two-budgets-on-cordoned-node': [
-      { on, message: 'overlapsDrain' },
+      {
+        on,
+        message: 'overlapsDrain',
+        text: 'shares 3 Pods with PodDisruptionBudget all, and a Pod with more than one PodDisruptionBudget cannot be evicted; Node worker-1 is cordoned',
+      },
       { on: 'PodDisruptionBudget shop/all', message: 'overlapsDrain' },
     ],
     'fail-drain-blocked': [{ on: 'PodDisruptionBudget drain-blocked/cart', message: 'blocksDrain' }],
@@ -93,9 +101,9 @@ export default defineContract(check, {
     'na-other-namespace',
   ],
   healthyWithout: {
-    'PodDisruptionBudget spec.selector': 'a budget without a selector covers no Pod',
-    'Pod metadata.(labels.app)': 'a Pod without the label is under no budget',
-    'Pod metadata.ownerReferences.**': 'a Pod without a controller is wanted beside those that the workload wants',
+    'PodDisruptionBudget spec.selector': 'a PodDisruptionBudget without a selector covers no Pod',
+    'Pod metadata.(labels.app)': 'no PodDisruptionBudget selects a Pod without the label',
+    'Pod metadata.ownerReferences.**': 'a Pod without a controller counts in addition to the desired replicas',
   },
   settings: { 'fail-upgrade-announced': { targetVersion: 'v1.35.0' } },
 });

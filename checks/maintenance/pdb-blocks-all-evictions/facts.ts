@@ -1,7 +1,7 @@
 import { Node, type Pod, PodDisruptionBudget, ReplicaSet } from 'kubefault/resources';
 import { covers, isBeingDeleted, ownerOf, type Reader, type Ref, toRef } from 'kubefault/sdk';
 
-/** Says why Pods will soon be evicted: their Node is cordoned, or an upgrade is planned. Undefined: neither is true. */
+/** Why Pods will soon be evicted: their Node is cordoned, or an upgrade is planned. Undefined: neither is true. */
 export function drainAhead(
   pods: readonly Pod[],
   targetVersion: string | undefined,
@@ -13,8 +13,8 @@ export function drainAhead(
   return targetVersion === undefined ? undefined : `the upgrade to ${targetVersion} drains its Nodes`;
 }
 
-/** A budget can cover thousands of Pods. A finding names only this many Pods. */
-const mostPods = 20;
+/** A PodDisruptionBudget can cover thousands of Pods. A finding names only this many Pods. */
+const maxPods = 20;
 
 /** Lists the objects that a finding names: other budgets, these Pods, their Nodes, and the workloads of the Pods. */
 export function* involved(
@@ -22,14 +22,14 @@ export function* involved(
   budgets: readonly PodDisruptionBudget[],
   { get }: Pick<Reader<typeof ReplicaSet>, 'get'>,
 ): Generator<Ref> {
-  const first = pods.slice(0, mostPods);
+  const first = pods.slice(0, maxPods);
   yield* [...budgets, ...first].map(toRef);
   yield* [...new Set(first.flatMap(({ spec }) => spec?.nodeName ?? []))].map(name => ({ kind: 'Node', name }));
   for (const pod of first) {
     const owner = ownerOf(pod);
     const set = owner?.kind === 'ReplicaSet' ? get(ReplicaSet, owner) : undefined;
-    const maker = (set && ownerOf(set)) ?? owner;
-    if (maker) yield maker;
+    const controller = (set && ownerOf(set)) ?? owner;
+    if (controller) yield controller;
   }
 }
 

@@ -15,7 +15,7 @@ import { suspectAmong, unhealthyAmong } from './facts.ts';
 
 export default defineCheck({
   version: 2,
-  title: 'Every PodDisruptionBudget that can allow an eviction allows one',
+  title: 'No PodDisruptionBudget blocks evictions because Pods are unhealthy or missing',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/pods/disruptions/#pod-disruption-budgets',
@@ -26,12 +26,12 @@ export default defineCheck({
   since: { condition: 'DisruptionAllowed' },
   messages: {
     exhausted: {
-      text: 'allows no eviction for now: {healthy} of {wanted} wanted Pods are healthy, and {desired} have to be{policy}',
-      repair: 'kubectl describe {suspect} -n {object.namespace}  # its last events name the problem',
+      text: 'currently allows no eviction: {healthy} of {wanted} Pods are healthy, and {desired} must be healthy{policy}',
+      repair: 'kubectl describe {suspect} -n {object.namespace}  # the last events show the problem',
     },
-    notCounted: 'allows no eviction, because its controller cannot count its Pods: {reason}',
+    notCounted: 'allows no eviction, because the disruption controller cannot count its Pods (SyncFailed): {reason}',
   },
-  // A budget with a whole number as `minAvailable` counts all Pods, whatever controls them.
+  // An integer `minAvailable` counts all Pods, whatever controls them.
   repair:
     'kubectl patch pdb {object.name} -n {object.namespace} --type=merge -p \'{"spec":{"minAvailable":{min},"maxUnavailable":null}}\'',
   causedBy: {
@@ -53,13 +53,13 @@ export default defineCheck({
       return report('notCounted', data, at);
     }
     if (status?.expectedPods === undefined || (status.observedGeneration ?? 0) < (metadata.generation ?? 1))
-      return cannotTell('the disruption controller has not judged it');
+      return cannotTell('the disruption controller has not updated its status');
     const { currentHealthy: healthy = 0, desiredHealthy: desired = 0, disruptionsAllowed = 0 } = status;
     if (disruptionsAllowed > 0) return;
     const { wanted, evictions } = allowanceOf(budget, pods, { get });
-    if (evictions === 0) return skip('would allow none if all its Pods were healthy');
+    if (evictions === 0) return skip('would allow no eviction even if all its Pods were healthy');
     const isLenient = spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow';
-    const policy = isLenient ? '; those that are not Ready may go' : '';
+    const policy = isLenient ? '; Pods that are not Ready can still be evicted' : '';
     if (healthy >= wanted) return;
     const loops = pods.some(pod => !isReady(pod) && isInCrashLoop(pod, older));
     const data = { healthy, wanted, desired, policy, suspect: suspectAmong(pods) };

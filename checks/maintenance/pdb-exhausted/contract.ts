@@ -10,14 +10,20 @@ export default defineContract(check, {
       {
         on,
         message: 'exhausted',
-        text: 'allows no eviction for now: 2 of 3 wanted Pods are healthy, and 2 have to be',
+        text: 'currently allows no eviction: 2 of 3 Pods are healthy, and 2 must be healthy',
+        evidence: [
+          'status: 2 of 3 expected Pods healthy, 2 desired; 0 evictions allowed',
+          'Pod shop/web-5d8f6-a is Running, Ready True',
+          'Pod shop/web-5d8f6-b is Running, Ready True',
+          'Pod shop/web-5d8f6-c is Running, Ready False',
+        ],
       },
     ],
     'fail-unhealthy-may-go': [
       {
         on,
         message: 'exhausted',
-        text: 'allows no eviction for now: 2 of 3 wanted Pods are healthy, and 2 desired; those that are not Ready may go',
+        text: 'currently allows no eviction: 2 of 3 Pods are healthy, and 2 must be healthy; Pods that are not Ready can still be evicted',
       },
     ],
     'fail-allowed-not-set': [{ on, message: 'exhausted' }],
@@ -33,7 +39,7 @@ export default defineContract(check, {
       {
         on,
         message: 'notCounted',
-        text: 'allows no eviction, because its controller cannot count its Pods: found no controllers for pod "web-5d8f6-a"',
+        text: 'allows no eviction, because the disruption controller cannot count its Pods (SyncFailed): found no controllers for pod "web-5d8f6-a"',
       },
     ],
   },
@@ -49,15 +55,14 @@ export default defineContract(check, {
     'inconclusive-generation-behind',
     'inconclusive-short-for-a-minute',
     'inconclusive-no-condition',
+    'inconclusive-within-grace',
   ],
   healthyWithout: {
-    'PodDisruptionBudget spec.selector': 'a budget without a selector covers no Pod',
-    'PodDisruptionBudget spec.minAvailable': 'maintenance/pdb-blocks-all-evictions reports a budget without a limit',
-    'PodDisruptionBudget spec.maxUnavailable': 'maintenance/pdb-blocks-all-evictions reports a budget without a limit',
-    'Deployment spec.replicas':
-      'not set means 1: maintenance/pdb-blocks-all-evictions reports that all of them have to stay',
-    'StatefulSet spec.replicas':
-      'not set means 1: maintenance/pdb-blocks-all-evictions reports that all of them have to stay',
-    'Pod metadata.(labels.app)': 'a Pod without the label is under no budget',
+    'PodDisruptionBudget spec.selector': 'a PodDisruptionBudget without a selector covers no Pod',
+    'PodDisruptionBudget spec.minAvailable': 'maintenance/pdb-blocks-all-evictions reports a missing limit',
+    'PodDisruptionBudget spec.maxUnavailable': 'maintenance/pdb-blocks-all-evictions reports a missing limit',
+    'Deployment spec.replicas': 'the default is 1 replica, which maintenance/pdb-blocks-all-evictions reports',
+    'StatefulSet spec.replicas': 'the default is 1 replica, which maintenance/pdb-blocks-all-evictions reports',
+    'Pod metadata.(labels.app)': 'no PodDisruptionBudget selects a Pod without the label',
   },
 });

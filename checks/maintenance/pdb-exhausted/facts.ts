@@ -4,7 +4,7 @@ import { isReady, ownerOf, type Ref, toRef } from 'kubefault/sdk';
 const isUnready = (pod: Pod): boolean => !isReady(pod);
 
 /**
- * The object whose events say why a healthy Pod is missing, as an argument of kubectl: `pod/web-1`. If all Pods are
+ * The object whose events report why a healthy Pod is missing, as an argument of kubectl: `pod/web-1`. If all Pods are
  * Ready, the controller lacks a Pod: `replicaset/web-5f7d`.
  */
 export function suspectAmong(pods: readonly Pod[]): string {
@@ -13,12 +13,12 @@ export function suspectAmong(pods: readonly Pod[]): string {
   return owner ? `${owner.kind.toLowerCase()}/${owner.name}` : `pod/${pod?.metadata.name}`;
 }
 
-/** A budget can cover thousands of Pods. A finding names only this many Pods. */
-const mostPods = 20;
+/** A PodDisruptionBudget can cover thousands of Pods. A finding names only this many Pods. */
+const maxPods = 20;
 
 /** The Pods that are not Ready, and the Nodes of all Pods. These Nodes cannot be drained for now. */
 export function unhealthyAmong(pods: readonly Pod[]): readonly Ref[] {
   const unhealthy = pods.filter(isUnready);
-  const nodes = new Set(pods.slice(0, mostPods).flatMap(({ spec }) => spec?.nodeName ?? []));
-  return [...unhealthy.slice(0, mostPods).map(toRef), ...[...nodes].map(name => ({ kind: 'Node', name }))];
+  const nodes = new Set(pods.slice(0, maxPods).flatMap(({ spec }) => spec?.nodeName ?? []));
+  return [...unhealthy.slice(0, maxPods).map(toRef), ...[...nodes].map(name => ({ kind: 'Node', name }))];
 }

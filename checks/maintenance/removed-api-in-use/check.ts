@@ -4,26 +4,26 @@ import { defineCheck, minorVersion } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'No client uses an API version that the next Kubernetes version lacks',
+  title: 'No client uses a deprecated API that the next Kubernetes version removes',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/reference/using-api/deprecation-guide/',
   subject: Cluster,
   documents: [ApiServerMetrics],
   messages: {
-    removed: 'answers clients in {api}, which v{release} no longer has; the upgrade to {target} is planned',
+    removed: 'clients use the deprecated API {api}, which is removed in v{release}; the upgrade to {target} is planned',
     removedNext: {
-      text: 'answers clients in {api}, which v{release} no longer has',
+      text: 'clients use the deprecated API {api}, which is removed in v{release}',
       severity: 'medium',
     },
   },
-  repair: 'Write {api} in manifests and charts as its newer version. The audit log names the clients.',
+  repair: 'Migrate manifests and charts from {api} to the newer API version. The audit log names the clients.',
 
   examine({ version }, { cannotTell, read, report, settings }) {
     const { targetVersion } = settings;
     const current = minorVersion(version);
     const target = targetVersion ? minorVersion(targetVersion) : current === undefined ? undefined : current + 1;
-    if (target === undefined) return cannotTell('the present or the planned version is unknown');
+    if (target === undefined) return cannotTell('the current or the planned version is unknown');
     for (const { name, labels, value } of read(ApiServerMetrics, {})) {
       const release = labels['removed_release'] ?? '';
       const removedIn = minorVersion(`v${release}.0`);

@@ -2,12 +2,12 @@ import { Event, Pod, StatefulSet } from 'kubefault/resources';
 import { defineCheck, plural, toRef } from 'kubefault/sdk';
 import { stopOf } from './facts.ts';
 
-/** Pods with a shorter grace period delay no rollout, however they end. Seconds. */
+/** Pods with a shorter grace period delay no rollout, even if they ignore SIGTERM. Seconds. */
 const shortGrace = 10;
 
 export default defineCheck({
   version: 1,
-  title: 'No StatefulSet has Pods that are killed whenever they have to stop',
+  title: 'No StatefulSet has Pods that ignore SIGTERM',
   severity: 'low',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination',
@@ -15,21 +15,21 @@ export default defineCheck({
   ignores: ['being-deleted'],
   reads: [Pod, Event],
   options: {
-    minStops: { description: 'Pods that must have been killed', type: 'integer', minimum: 1, default: 2 },
+    minStops: { description: 'Minimum number of killed Pods', type: 'integer', minimum: 1, default: 2 },
   },
   messages: {
     killed: {
-      text: 'has replaced {pods} in the last hour, and all of them took the whole {grace}s that they have to stop',
+      text: 'has replaced {pods} in the last hour, and each stayed Terminating for the whole grace period of {grace}s',
       confidence: 'suspected',
     },
   },
   repair:
-    'Let the program end on SIGTERM. If a shell starts the program, use exec, so that the program gets the signal.',
+    'Make the program exit on SIGTERM. If a shell starts the program, use exec, so that the program gets the signal.',
 
   examine(set, { list, options, report, skip }) {
     const { namespace = '' } = set.metadata;
     const grace = set.spec?.template?.spec?.terminationGracePeriodSeconds ?? 30;
-    if (grace < shortGrace) return skip('gives its Pods only a moment to stop');
+    if (grace < shortGrace) return skip('has a short termination grace period');
     const pods = list(Pod, { namespace, owner: toRef(set) });
     const events = list(Event, { namespace });
     const stops = pods.map(pod => stopOf(pod, pods, events, grace)).filter(stop => stop !== undefined);

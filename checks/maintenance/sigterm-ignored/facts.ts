@@ -1,14 +1,14 @@
 import type { Event, Pod } from 'kubefault/resources';
 import { condition, eventTime, latest } from 'kubefault/sdk';
 
-/** Time that a kubelet needs to remove a Pod whose containers have ended, seconds. */
+/** Time that a kubelet needs to remove a Pod whose containers have exited, seconds. */
 const cleanUp = 10;
 
 /**
- * How the earlier Pod with the name of this Pod stopped. The event `Killing` gives the start. The controller creates the
+ * How the earlier Pod with this name terminated. The event `Killing` gives the start. The controller creates the
  * new Pod at once when the old Pod is gone, so the creation of the new Pod gives the end.
  *
- * Undefined: the times do not say how long the old Pod took. The API server keeps events for an hour. The controller
+ * Undefined: the times do not show how long the old Pod took. The API server keeps events for an hour. The controller
  * also creates the new Pod later if it waits for another Pod, or if the StatefulSet was scaled down in between.
  */
 export function stopOf(

@@ -2,10 +2,10 @@ import type { Pod } from 'kubefault/resources';
 import { flagsOf, mountedFile } from 'kubefault/sdk';
 
 /**
- * The folder of the Node where etcd keeps its data. Undefined: no flag names the folder, as on RKE2. 'unknown': the flag
+ * The etcd data directory on the Node. Undefined: etcd has no --data-dir flag, as on RKE2. 'unknown': the flag
  * or its volume is unknown.
  */
-export function dataFolder(etcd: Pod): string | undefined {
+export function dataDir(etcd: Pod): string | undefined {
   const { containers = [], volumes = [] } = etcd.spec ?? {};
   const container = containers.find(({ name }) => name === 'etcd') ?? containers[0];
   const flags = flagsOf(etcd);
@@ -16,7 +16,7 @@ export function dataFolder(etcd: Pod): string | undefined {
   return volumes.find(({ name }) => name !== undefined && name === volume)?.hostPath?.path ?? 'unknown';
 }
 
-/** When the present container of a component started (RFC 3339). Undefined: unknown, or the container does not run. */
+/** When the current container of a component started (RFC 3339). Undefined: unknown, or the container does not run. */
 export const startOf = ({ status }: Pod, component: string): string | undefined => {
   const statuses = status?.containerStatuses ?? [];
   const found = statuses.find(({ name }) => name === component) ?? statuses[0];

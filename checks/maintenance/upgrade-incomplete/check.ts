@@ -6,7 +6,7 @@ const kubeadm = { namespace: 'kube-system', name: 'kubeadm-config' } as const;
 
 export default defineCheck({
   version: 2,
-  title: 'Every part of the cluster is of one version',
+  title: 'Every control plane component and kubelet runs the same Kubernetes version',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/',
@@ -15,16 +15,16 @@ export default defineCheck({
   keeps: ['ConfigMap kube-system/kubeadm-config data.ClusterConfiguration'],
   grace: '72h',
   options: {
-    ignorePatch: { description: 'Compare minors only', type: 'boolean', default: true },
+    ignorePatch: { description: 'Compare only minor versions', type: 'boolean', default: true },
   },
   messages: {
     mixed: {
-      text: 'is of several versions: {versions}',
+      text: 'runs mixed Kubernetes versions: {versions}',
       repair:
-        'Upgrade these Nodes to {newest}: {behind}. With kubeadm: kubeadm upgrade node, then the package of the kubelet.',
+        'Upgrade these Nodes to {newest}: {behind}. With kubeadm: kubeadm upgrade node, then upgrade the kubelet package.',
     },
     kubeadmConfig: {
-      text: 'runs API server {server}, and kubeadm-config says {config}',
+      text: 'runs API server {server}, but kubeadm-config has kubernetesVersion {config}',
       repair: 'kubeadm upgrade apply {version}  # on a control plane Node. Finishes the upgrade, and is safe to repeat',
     },
   },
@@ -59,7 +59,7 @@ export default defineCheck({
     const configMap = get(ConfigMap, kubeadm);
     if (!configMap) return;
     const config = configuredVersion(configMap.data?.['ClusterConfiguration'] ?? '');
-    if (!config) return cannotTell('kubeadm-config names no version');
+    if (!config) return cannotTell('kubeadm-config has no valid kubernetesVersion');
     const [found, wanted] = [formatVersion(config, whole), formatVersion(server, whole)];
     const on = { kind: 'ConfigMap', ...kubeadm };
     const data = { server: wanted, config: found, version: formatVersion(server) };

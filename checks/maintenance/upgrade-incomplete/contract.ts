@@ -17,7 +17,7 @@ export default defineContract(check, {
       {
         on,
         message: 'mixed',
-        text: 'is of several versions: v1.34 (API server, 1 kube-apiserver, 1 kube-controller-manager, 1 kube-scheduler, 1 kubelet), v1.33 (2 kubelets)',
+        text: 'runs mixed Kubernetes versions: v1.34 (API server, 1 kube-apiserver, 1 kube-controller-manager, 1 kube-scheduler, 1 kubelet), v1.33 (2 kubelets)',
       },
     ],
     'fail-control-plane-half-way': [{ on, message: 'mixed' }],
@@ -26,11 +26,11 @@ export default defineContract(check, {
       {
         on,
         message: 'mixed',
-        text: 'is of several versions: v1.34.2 (API server, 1 kube-apiserver, 1 kube-controller-manager, 1 kube-scheduler), v1.34.0 (1 kubelet)',
+        text: 'runs mixed Kubernetes versions: v1.34.2 (API server, 1 kube-apiserver, 1 kube-controller-manager, 1 kube-scheduler), v1.34.0 (1 kubelet)',
       },
     ],
     'fail-kubeadm-config-behind': [
-      { on, message: 'kubeadmConfig', text: 'runs API server v1.34, and kubeadm-config says v1.33' },
+      { on, message: 'kubeadmConfig', text: 'runs API server v1.34, but kubeadm-config has kubernetesVersion v1.33' },
     ],
     'fail-restarted-since': [{ on, message: 'mixed' }],
     'fail-kubelet-left-behind': [{ on: 'Cluster cluster', message: 'mixed' }],
@@ -42,10 +42,11 @@ export default defineContract(check, {
     'inconclusive-image-by-digest',
     'inconclusive-kubeadm-config-without-version',
     'inconclusive-cluster-of-unknown-version',
+    'inconclusive-within-grace',
   ],
   healthyWithout: {
-    'Pod metadata.labels': 'a Pod without the label is none of the control plane',
-    'Pod metadata.labels.component': 'a Pod without the label is none of the control plane',
+    'Pod metadata.labels': 'a Pod without the label is not a control plane component',
+    'Pod metadata.labels.component': 'a Pod without the label is not a control plane component',
   },
   options: { 'fail-patches-compared': { ignorePatch: false } },
 });

@@ -77,7 +77,7 @@ export function describeParts(parts: readonly Part[], whole: boolean): string {
     .join(', ');
 }
 
-/** Names up to three Nodes of these parts: `worker-1,worker-2`. The name of a static Pod ends with that of its Node. */
+/** Names up to three Nodes of these parts: `worker-1,worker-2`. The name of a static Pod ends with its Node name. */
 export function nameNodes(parts: readonly Part[]): string {
   const nodes = new Set(parts.flatMap(({ name, of }) => of?.name.replace(`${name}-`, '') ?? []));
   const first = [...nodes].slice(0, 3);

@@ -7,13 +7,12 @@ import {
   excerpt,
   formatVersion,
   minorSkew,
-  plural,
   versionOfImage,
 } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every component of the control plane is of a version that fits its API server',
+  title: 'Every control plane component is within the supported version skew of its API server',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/releases/version-skew-policy/',
@@ -22,24 +21,24 @@ export default defineCheck({
   reads: [Cluster],
   messages: {
     newer: {
-      text: 'is {component} {version}, which is newer than its API server {server}',
+      text: 'runs {component} {version}, which is newer than its API server {server}',
       severity: 'high',
       repair: 'Upgrade the API server to {version} first. With kubeadm: kubeadm upgrade apply {version}',
     },
-    tooOld: 'is {component} {version}, {behind} behind its API server {server}; 1 at most is supported',
-    serversApart: 'is {component} {version}, {behind} behind API server {server}; 1 at most is supported',
+    tooOld: 'runs {component} {version}, {behind} behind its API server {server}; the supported version skew is 1',
+    serversApart: 'runs {component} {version}, {behind} behind API server {server}; the supported version skew is 1',
   },
   repair: 'kubeadm upgrade node  # on {node}. Upgrades the control plane there',
   causedBy: { 'maintenance/upgrade-incomplete': 'cluster-wide' },
 
   examine(pod, { cannotTell, derive, list, report, skip }) {
     const component = componentOf(pod);
-    if (!component || pod.metadata.namespace !== 'kube-system') return skip('is no component of the control plane');
+    if (!component || pod.metadata.namespace !== 'kube-system') return skip('is not a control plane component');
     if (['etcd', 'cloud-controller-manager'].includes(component)) return skip(`is ${component}, with its own versions`);
     const { containers = [], nodeName: node = 'its Node' } = pod.spec ?? {};
     const image = (containers.find(({ name }) => name === component) ?? containers[0])?.image;
     const version = versionOfImage(image);
-    if (!version) return cannotTell(`image ${excerpt(image ?? '', 100)} names no version`);
+    if (!version) return cannotTell(`image ${excerpt(image ?? '', 100)} has no version tag`);
     const servers = derive(apiServers);
     if (!servers) return cannotTell('the version of an API server cannot be read');
     const data = { component, version: formatVersion(version), node };
@@ -47,7 +46,7 @@ export default defineCheck({
     if (component === 'kube-apiserver') {
       const behind = minorSkew(servers.highest, version);
       const server = formatVersion(servers.highest);
-      if (behind > 1) report('serversApart', { ...data, behind: plural(behind, 'minor'), server });
+      if (behind > 1) report('serversApart', { ...data, behind: `${behind} minor versions`, server });
       return;
     }
     // With kubeadm, a component uses the API server on its own Node. Otherwise any API server can answer.
@@ -57,11 +56,11 @@ export default defineCheck({
     const { lowest, highest } = local ? { lowest: local, highest: local } : servers;
     if (minorSkew(version, lowest) > 0) return report('newer', { ...data, server: formatVersion(lowest) });
     const behind = minorSkew(highest, version);
-    if (behind > 1) report('tooOld', { ...data, behind: plural(behind, 'minor'), server: formatVersion(highest) });
+    if (behind > 1) report('tooOld', { ...data, behind: `${behind} minor versions`, server: formatVersion(highest) });
   },
 
   evidence: (_, { list }) =>
     componentsOf(['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'], { list }).map(
-      ({ pod, version }) => `${pod.metadata.name} is ${version ? formatVersion(version) : 'of unknown version'}`,
+      ({ pod, version }) => `${pod.metadata.name} runs ${version ? formatVersion(version) : 'an unknown version'}`,
     ),
 });

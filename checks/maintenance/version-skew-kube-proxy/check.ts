@@ -12,7 +12,7 @@ import {
 
 export default defineCheck({
   version: 1,
-  title: 'Every kube-proxy is neither newer than the API server nor too old for it',
+  title: 'Every kube-proxy is within the supported version skew of the API server',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/releases/version-skew-policy/#kube-proxy',
@@ -21,7 +21,7 @@ export default defineCheck({
   reads: [Cluster, Pod],
   options: {
     maxMinorBehind: {
-      description: 'Minors that kube-proxy may be behind; 2 at most below v1.25',
+      description: 'Minor versions that kube-proxy may be behind the API server. At most 2 below v1.25',
       type: 'integer',
       minimum: 0,
       default: 3,
@@ -29,7 +29,7 @@ export default defineCheck({
   },
   messages: {
     newer: 'runs kube-proxy {version}, which is newer than API server {server}',
-    tooOld: 'runs kube-proxy {version}, {behind} behind API server {server}; {limit} at most are supported',
+    tooOld: 'runs kube-proxy {version}, {behind} behind API server {server}; the supported version skew is {limit}',
   },
   repair: 'kubectl set image {object} kube-proxy=registry.k8s.io/kube-proxy:{server}',
   causedBy: { 'maintenance/upgrade-incomplete': 'cluster-wide' },
@@ -41,17 +41,17 @@ export default defineCheck({
     if (!wantsPods(set)) return skip('runs on no Node');
     const image = spec?.template?.spec?.containers?.[0]?.image;
     const version = versionOfImage(image);
-    if (!version) return cannotTell(`image ${excerpt(image ?? '', 100)} names no version`);
+    if (!version) return cannotTell(`image ${excerpt(image ?? '', 100)} has no version tag`);
     const servers = derive(apiServers);
     if (!servers) return cannotTell('the version of an API server cannot be read');
     const { lowest, highest } = servers;
     const found = formatVersion(version);
     if (minorSkew(version, lowest) > 0) return report('newer', { version: found, server: formatVersion(lowest) });
-    const behind = minorSkew(highest, version);
+    const skew = minorSkew(highest, version);
     const limit = version.minor < 25 ? Math.min(2, options.maxMinorBehind) : options.maxMinorBehind;
-    if (behind <= limit) return;
-    report('tooOld', { version: found, behind: plural(behind, 'minor'), server: formatVersion(highest), limit });
+    if (skew <= limit) return;
+    report('tooOld', { version: found, behind: plural(skew, 'minor version'), server: formatVersion(highest), limit });
   },
 
-  evidence: ({ spec }) => (spec?.template?.spec?.containers ?? []).map(({ name, image }) => `${name} is ${image}`),
+  evidence: ({ spec }) => (spec?.template?.spec?.containers ?? []).map(({ name, image }) => `${name}: ${image}`),
 });

@@ -12,7 +12,7 @@ import {
 
 export default defineCheck({
   version: 2,
-  title: 'Every kubelet is neither newer than the API server nor too old for it',
+  title: 'Every kubelet is within the supported version skew of the API server',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/releases/version-skew-policy/#kubelet',
@@ -21,7 +21,7 @@ export default defineCheck({
   reads: [Cluster, Pod],
   options: {
     maxMinorBehind: {
-      description: 'Minors that a kubelet may be behind; 2 at most below v1.25',
+      description: 'Minor versions that a kubelet may be behind the API server. At most 2 below v1.25',
       type: 'integer',
       minimum: 0,
       default: 3,
@@ -39,9 +39,9 @@ export default defineCheck({
       repair:
         'Upgrade the control plane to {kubelet}. With kubeadm, on its first Node: kubeadm upgrade apply {kubelet}',
     },
-    tooOld: 'runs kubelet {kubelet}, {behind} behind API server {server}; {limit} at most are supported',
+    tooOld: 'runs kubelet {kubelet}, {behind} behind API server {server}; the supported version skew is {limit}',
     atLimit: {
-      text: 'runs kubelet {kubelet}, {behind} behind API server {server}; the next upgrade of that would leave it too old',
+      text: 'runs kubelet {kubelet}, {behind} behind API server {server}; the next control plane upgrade would exceed the supported version skew',
       severity: 'low',
     },
   },
@@ -60,13 +60,13 @@ export default defineCheck({
     if (minorSkew(version, lowest) > 0) return report('newer', { kubelet, server: formatVersion(lowest) });
     const skew = minorSkew(highest, version);
     const limit = version.minor < 25 ? Math.min(2, options.maxMinorBehind) : options.maxMinorBehind;
-    const data = { kubelet, behind: plural(skew, 'minor'), server: formatVersion(highest) };
+    const data = { kubelet, behind: plural(skew, 'minor version'), server: formatVersion(highest) };
     if (skew > limit) report('tooOld', { ...data, limit });
     else if (skew === limit && options.failAtLimit) report('atLimit', data);
   },
 
   evidence: (_, { list }) =>
     componentsOf(['kube-apiserver'], { list }).map(
-      ({ pod, version }) => `${pod.metadata.name} is ${version ? formatVersion(version) : 'of unknown version'}`,
+      ({ pod, version }) => `${pod.metadata.name} runs ${version ? formatVersion(version) : 'an unknown version'}`,
     ),
 });
