@@ -3,7 +3,7 @@ import { condition, defineCheck, latest } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'No HorizontalPodAutoscaler wants more Pods than its maximum',
+  title: 'No HorizontalPodAutoscaler is limited by maxReplicas',
   severity: 'low',
   profile: 'workloads',
   reference:
@@ -11,17 +11,17 @@ export default defineCheck({
   subject: HorizontalPodAutoscaler,
   ignores: ['being-deleted'],
   grace: '15m',
-  messages: { atMaximum: 'wants more Pods for {target} than its maximum of {maximum}' },
-  repair: 'kubectl patch {object} -p \'{"spec":{"maxReplicas":NUMBER}}\'  # first look whether the Nodes have room',
+  messages: { atMaximum: 'is ScalingLimited (TooManyReplicas): {target} needs more than maxReplicas {maximum}' },
+  repair: 'kubectl patch {object} -p \'{"spec":{"maxReplicas":NUMBER}}\'  # first check whether the Nodes have room',
 
   examine(autoscaler, { cannotTell, report, skip }) {
     const { spec, status } = autoscaler;
     const { maxReplicas = 0, minReplicas = 1, scaleTargetRef } = spec ?? {};
-    if (minReplicas === maxReplicas) return skip('keeps a fixed number of Pods');
+    if (minReplicas === maxReplicas) return skip('has equal minReplicas and maxReplicas');
     // The controller updates the condition ScalingLimited only if it has metrics.
-    if (condition(autoscaler, 'ScalingActive')?.status === 'False') return skip('does not scale now');
+    if (condition(autoscaler, 'ScalingActive')?.status === 'False') return skip('has ScalingActive=False');
     const limited = condition(autoscaler, 'ScalingLimited');
-    if (!limited?.status || !limited.reason) return cannotTell('does not say whether a limit holds it back');
+    if (!limited?.status || !limited.reason) return cannotTell('does not report the condition ScalingLimited');
     if (limited.status !== 'True' || limited.reason !== 'TooManyReplicas') return;
     // The condition does not get a new time when the minimum stops limiting the scaler and the maximum begins to.
     const since = latest([limited.lastTransitionTime, status?.lastScaleTime].flatMap(time => time ?? []));
@@ -33,9 +33,9 @@ export default defineCheck({
     (spec?.metrics ?? []).flatMap(({ resource }) => {
       const current = status?.currentMetrics?.find(metric => metric.resource?.name === resource?.name)?.resource
         ?.current;
-      const wanted = resource?.target?.averageUtilization;
-      return resource && wanted !== undefined
-        ? [`${resource.name}: ${current?.averageUtilization ?? 'unknown'} % of the requests, target ${wanted} %`]
+      const desired = resource?.target?.averageUtilization;
+      return resource && desired !== undefined
+        ? [`${resource.name}: ${current?.averageUtilization ?? 'unknown'} % of the requests, target ${desired} %`]
         : [];
     }),
 });

@@ -7,7 +7,12 @@ export default defineContract(check, {
   pass: ['pass-within-range', 'pass-at-minimum', 'pass-scaling-up'],
   fail: {
     'fail-at-maximum': [
-      { on, message: 'atMaximum', text: 'wants more Pods for Deployment cart than its maximum of 5' },
+      {
+        on,
+        message: 'atMaximum',
+        text: 'is ScalingLimited (TooManyReplicas): Deployment cart needs more than maxReplicas 5',
+        evidence: ['cpu: 140 % of the requests, target 80 %'],
+      },
     ],
     'fail-never-scaled': [{ on, message: 'atMaximum' }],
   },

@@ -5,7 +5,7 @@ import { forbids, isAboutLimitRange } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'Every LimitRange admits the Pods that its namespace wants',
+  title: 'No LimitRange rejects the Pods of a workload',
   // The refusal also blocks the workload: workload/replica-creation-blocked.
   severity: 'medium',
   profile: 'workloads',
@@ -15,11 +15,11 @@ export default defineCheck({
   reads: [...workloads, Job, Pod],
   documents: [EventsOf],
   options: {
-    window: { description: 'Older events of a refusal say nothing', type: 'string', format: 'duration', default: '1h' },
+    window: { description: 'Maximum age of a FailedCreate event', type: 'string', format: 'duration', default: '1h' },
   },
   messages: {
     refused: {
-      text: 'does not admit {pods}: {refusal}',
+      text: 'rejects {pods} (FailedCreate): {refusal}',
       repair:
         'kubectl set resources {workload} -n {object.namespace} --requests=cpu=CPU,memory=MEMORY --limits=cpu=CPU,memory=MEMORY',
     },
@@ -33,6 +33,6 @@ export default defineCheck({
       const { pods, workload, since, related } = describeRefused([first, ...others]);
       return report('refused', { pods, refusal: excerpt(first.message), workload }, { since, related });
     }
-    if (unclear.length > 0) cannotTell('a workload may lack Pods, and nothing recent says whether it was refused one');
+    if (unclear.length > 0) cannotTell('a workload may lack Pods, and no recent event shows the reason');
   },
 });

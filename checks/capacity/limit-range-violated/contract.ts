@@ -2,7 +2,7 @@ import { defineContract } from 'kubefault/testing';
 import check from './check.ts';
 
 const on = 'LimitRange shop/sizes';
-const notRefused = 'a workload that was refused a Pod says so';
+const notRefused = 'a workload reports each rejected Pod';
 
 export default defineContract(check, {
   pass: ['pass-other-limit-range', 'pass-other-refusal', 'pass-admitted-again', 'pass-created-since', 'pass-unused'],
@@ -11,7 +11,7 @@ export default defineContract(check, {
       {
         on,
         message: 'refused',
-        text: 'does not admit Pods of Deployment shop/cart: pods "cart-5d9c7b-x2x4z" is forbidden: maximum memory usage per Container is 64Mi, but limit is 128Mi',
+        text: 'rejects Pods of Deployment shop/cart (FailedCreate): pods "cart-5d9c7b-x2x4z" is forbidden: maximum memory usage per Container is 64Mi, but limit is 128Mi',
       },
     ],
     'fail-replica-set': [{ on, message: 'refused' }],

@@ -9,7 +9,7 @@ import { parseQuantity } from 'kubefault/sdk';
 const refusal =
   /(?:(?<bound>maximum|minimum) (?<usage>\S+) usage|(?<ratio>\S+) max limit to request ratio) per (?<type>\w+) is (?<value>[\w.]+?)[.,]?(?:\s|$)/g;
 
-const members = { maximum: 'max', minimum: 'min' } as const;
+const fields = { maximum: 'max', minimum: 'min' } as const;
 
 export const isAboutLimitRange = (message: string): boolean => message.search(refusal) >= 0;
 
@@ -17,8 +17,8 @@ export const isAboutLimitRange = (message: string): boolean => message.search(re
 export const forbids = ({ spec }: LimitRange, message: string): boolean =>
   [...message.matchAll(refusal)].some(({ groups = {} }) => {
     const { bound = '', usage, ratio, type, value = '' } = groups;
-    const member = bound === 'maximum' || bound === 'minimum' ? members[bound] : 'maxLimitRequestRatio';
-    const values = (spec?.limits ?? []).filter(limit => limit.type === type).map(limit => limit[member]);
+    const field = bound === 'maximum' || bound === 'minimum' ? fields[bound] : 'maxLimitRequestRatio';
+    const values = (spec?.limits ?? []).filter(limit => limit.type === type).map(limit => limit[field]);
     return values.some(amounts => {
       const amount = amounts?.[usage ?? ratio ?? ''];
       return amount !== undefined && parseQuantity(amount) === parseQuantity(value);

@@ -24,7 +24,7 @@ const stable = { kind: 'APIService', name: 'v1.metrics.k8s.io' } as const;
 
 export default defineCheck({
   version: 2,
-  title: 'Every Ready Node has a fresh sample in the resource metrics API',
+  title: 'Every Ready Node has fresh metrics in the resource metrics API',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-metrics-pipeline/',
@@ -34,12 +34,12 @@ export default defineCheck({
   enriches: [Service, Pod, Deployment, CertificateSigningRequest],
   options: {
     required: {
-      description: 'Whether the API must exist: auto, where an autoscaler needs it; always',
+      description: 'When the API must exist: always, or only if an autoscaler needs it (auto)',
       type: 'string',
       enum: ['auto', 'always'],
       default: 'auto',
     },
-    maxAge: { description: 'Age of a sample that is too old', type: 'string', format: 'duration', default: '3m' },
+    maxAge: { description: 'An older sample is stale', type: 'string', format: 'duration', default: '3m' },
   },
   messages: {
     absent: {
@@ -51,10 +51,10 @@ export default defineCheck({
       text: 'is not available: {reason}: {words}',
       repair: 'Make the Pods of Service {namespace}/{service} Ready, and open their port for the API server.',
     },
-    incomplete: 'has no sample of {nodes}: {names}',
-    stale: 'has samples of {nodes} that are too old: {names}',
+    incomplete: 'has no metrics for {nodes}: {names}',
+    stale: 'has stale metrics for {nodes}: {names}',
   },
-  repair: 'kubectl logs service/{service} -n {namespace} --tail=20  # says which kubelet it cannot read, and why',
+  repair: 'kubectl logs service/{service} -n {namespace} --tail=20  # shows which kubelet cannot be scraped, and why',
   causedBy: {
     'control-plane/aggregated-api-unavailable': 'same-object',
     'access/csr-pending': 'related',
@@ -69,7 +69,7 @@ export default defineCheck({
       if (get(APIService, stable)) return skip('is examined as v1');
       const related = usersOfMetrics({ list }).slice(0, 20);
       if (related.length === 0 && options.required === 'auto') return skip('is not registered, and nothing needs it');
-      const users = related[0] ? `${formatRef(related[0])} goes by resource metrics` : 'the configuration requires it';
+      const users = related[0] ? `${formatRef(related[0])} needs resource metrics` : 'the configuration requires it';
       return report('absent', { users }, { related });
     }
     const { namespace = 'kube-system', name: service = 'metrics-server' } = api.spec?.service ?? {};
@@ -77,7 +77,7 @@ export default defineCheck({
     const available = condition(api, 'Available');
     if (!available) {
       const since = api.metadata.creationTimestamp;
-      const reason = 'the API server has not said whether it is available';
+      const reason = 'has no Available condition yet';
       return cannotTell(reason, since ? { since, grace: '1m' } : undefined);
     }
     if (available.status !== 'True') {

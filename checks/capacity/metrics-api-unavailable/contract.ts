@@ -19,6 +19,7 @@ export default defineContract(check, {
         on,
         message: 'unavailable',
         text: 'is not available: MissingEndpoints: endpoints for service/metrics-server in "kube-system" have no addresses with port name "https"',
+        evidence: ['Pod kube-system/metrics-server-1 is Running, Ready False'],
       },
     ],
     'fail-service-missing': [{ on, message: 'unavailable' }],
@@ -27,7 +28,7 @@ export default defineContract(check, {
       {
         on,
         message: 'absent',
-        text: 'is not registered, and HorizontalPodAutoscaler shop/cart goes by resource metrics',
+        text: 'is not registered, and HorizontalPodAutoscaler shop/cart needs resource metrics',
       },
     ],
     'fail-absent-and-container-cpu': absent,
@@ -36,16 +37,12 @@ export default defineContract(check, {
     'fail-absent-and-required': [
       { on, message: 'absent', text: 'is not registered, and the configuration requires it' },
     ],
-    'fail-node-without-sample': [{ on, message: 'incomplete', text: 'has no sample of 1 Ready Node: worker-2' }],
+    'fail-node-without-sample': [{ on, message: 'incomplete', text: 'has no metrics for 1 Ready Node: worker-2' }],
     'fail-stable-api-without-sample': [{ on: 'APIService v1.metrics.k8s.io', message: 'incomplete' }],
     'fail-both-apis-without-sample': [{ on, message: 'incomplete' }],
-    'fail-no-samples': [{ on, message: 'incomplete', text: 'has no sample of 2 Ready Nodes: worker-1, worker-2' }],
+    'fail-no-samples': [{ on, message: 'incomplete', text: 'has no metrics for 2 Ready Nodes: worker-1, worker-2' }],
     'fail-stale': [
-      {
-        on,
-        message: 'stale',
-        text: 'has samples of 1 Ready Node that are too old: worker-2 (2026-01-01T11:50:00Z)',
-      },
+      { on, message: 'stale', text: 'has stale metrics for 1 Ready Node: worker-2 (2026-01-01T11:50:00Z)' },
     ],
     'fail-stale-without-time': [{ on, message: 'stale' }],
     'fail-ready-since-unknown': [{ on, message: 'incomplete' }],

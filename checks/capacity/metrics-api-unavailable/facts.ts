@@ -54,7 +54,7 @@ interface ProblemOfSamples {
   readonly since?: string | undefined;
 }
 
-/** Finds the Ready Nodes without a fresh sample. `isOld` says if a time is too long ago for a sample. */
+/** Finds the Ready Nodes without a fresh sample. `isOld` tests whether a time is older than `maxAge`. */
 export function problemsOfSamples(
   nodes: readonly Node[],
   metrics: readonly NodeMetrics[],
@@ -71,10 +71,10 @@ export function problemsOfSamples(
   const incomplete = settled.length > 0 ? settled : missing;
   const [since] = settled.length > 0 ? [] : missing.flatMap(node => readySince(node) ?? []).toSorted();
   const problems: readonly ProblemOfSamples[] = [
-    { message: 'incomplete', data: said(incomplete, nameOf), nodes: incomplete, since },
+    { message: 'incomplete', data: dataOf(incomplete, nameOf), nodes: incomplete, since },
     {
       message: 'stale',
-      data: said(stale, ({ node, time }) => `${nameOf(node)} (${time})`),
+      data: dataOf(stale, ({ node, time }) => `${nameOf(node)} (${time})`),
       nodes: stale.map(({ node }) => node),
     },
   ];
@@ -88,7 +88,7 @@ const readySince = (node: Node): string | undefined => condition(node, 'Ready')?
 
 const nameOf = ({ metadata }: Node): string => metadata.name;
 
-const said = <T>(nodes: readonly T[], name: (node: T) => string): ProblemOfSamples['data'] => ({
+const dataOf = <T>(nodes: readonly T[], name: (node: T) => string): ProblemOfSamples['data'] => ({
   nodes: plural(nodes.length, 'Ready Node'),
   names: `${nodes.slice(0, 5).map(name).join(', ')}${nodes.length > 5 ? ', ...' : ''}`,
 });

@@ -4,7 +4,7 @@ import { amountsOf, defineCheck, isUnready } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'No Node is busy with all of its CPUs',
+  title: 'No Node has saturated CPUs',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-usage-monitoring/',
@@ -15,7 +15,7 @@ export default defineCheck({
   grace: '40s',
   options: {
     maxUsageRatio: {
-      description: 'Highest used share of the CPUs',
+      description: 'Highest accepted ratio of CPU usage to capacity',
       type: 'number',
       minimum: 0,
       maximum: 1,
@@ -26,10 +26,10 @@ export default defineCheck({
   repair: 'kubectl top pods -A --sort-by=cpu  # limit or move the busiest Pods, or add a Node',
 
   examine(node, { cannotTell, options, read, report, skip }) {
-    if (isUnready(node)) return skip('is not Ready');
+    if (isUnready(node)) return skip('is NotReady');
     const { usageNanoCores } = read(KubeletStatsSummary, { node: node.metadata.name }).node?.cpu ?? {};
     const capacity = Number(amountsOf(node.status?.capacity).get('cpu') ?? 0n);
-    if (usageNanoCores === undefined || capacity === 0) return cannotTell('its use of CPU is not reported');
+    if (usageNanoCores === undefined || capacity === 0) return cannotTell('its CPU usage is not reported');
     if (usageNanoCores <= capacity * options.maxUsageRatio) return;
     report('busy', { percent: Math.round((usageNanoCores / capacity) * 100), cpus: capacity / 1e9 });
   },

@@ -8,7 +8,7 @@ const on = 'Node worker-1';
 export default defineContract(check, {
   pass: ['pass-free'],
   fail: {
-    'fail-busy': [{ on, message: 'busy' }],
+    'fail-busy': [{ on, message: 'busy', text: 'uses 99 % of its 4 CPUs' }],
   },
   notApplicable: ['na-not-ready'],
   inconclusive: ['inconclusive-not-reported'],

@@ -16,7 +16,7 @@ import { lossesOf, useOfNodes } from './facts.ts';
 
 export default defineCheck({
   version: 2,
-  title: 'Every Node can be lost without its Pods losing their place',
+  title: 'Every Node can fail without leaving its Pods unschedulable',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/setup/best-practices/cluster-large/',
@@ -24,28 +24,28 @@ export default defineCheck({
   reads: [Node, Pod, ConfigMap, PersistentVolumeClaim, PersistentVolume],
   options: {
     lostNodes: {
-      description: 'Nodes lost at a time: each Node, together with those others whose Pods ask for most',
+      description: 'How many Nodes fail at once: each Node, together with the Nodes whose Pods request most',
       type: 'integer',
       minimum: 1,
       default: 1,
     },
     ignoreBelowPriority: {
-      description: 'Pods of lower priority need no place, and their room counts as free',
+      description: 'Pods of lower priority need no other Node, and their requests count as free',
       type: 'integer',
       default: 0,
     },
     assumeAutoscaler: {
-      description: 'Trust an autoscaler of Nodes that is seen running to make room',
+      description: 'Assume that a running Node autoscaler adds capacity',
       type: 'boolean',
       default: false,
     },
   },
   messages: {
     noRoom:
-      'has no other place for {homeless} of the {pods} on {node} if lost: {names}, which ask for {asked} (so it is for {like})',
-    pinned: { text: 'has {pods} that may run on no other Node if theirs is lost: {names}', severity: 'low' },
+      'cannot reschedule {homeless} of {pods} after a failure of {node}: {names}, requesting {asked} ({like} at risk)',
+    pinned: { text: 'has {pods} that cannot move to another Node after a Node failure: {names}', severity: 'low' },
   },
-  repair: 'Give these Pods a second place: add a Node, lower unused requests, or allow the Pods on more Nodes.',
+  repair: 'Add a Node, lower unused requests, or allow the Pods on more Nodes.',
   causedBy: {
     'node/heartbeat-lost': 'related',
     'maintenance/node-left-cordoned': 'related',
@@ -55,7 +55,7 @@ export default defineCheck({
 
   examine(_, { get, list, older, options, report, skip }) {
     const nodes = list(Node);
-    if (nodes.length < 2) return skip('has no more than one Node');
+    if (nodes.length < 2) return skip('has fewer than two Nodes');
     if (!nodes.some(isReady)) return skip('has no Ready Node');
     const idle = nodes.filter(node => node.spec?.unschedulable || !isReady(node));
     if (options.assumeAutoscaler) {
@@ -63,12 +63,12 @@ export default defineCheck({
       if (list(Pod).some(isAutoscaler) || (reported && !older(reported, '10m'))) return;
     }
     const losses = lossesOf({ get, list }, options);
-    const hurting = losses.filter(({ homeless }) => homeless.length > 0);
-    const worst = hurting.toSorted((a, b) => b.homeless.length - a.homeless.length)[0];
+    const harmful = losses.filter(({ homeless }) => homeless.length > 0);
+    const worst = harmful.toSorted((a, b) => b.homeless.length - a.homeless.length)[0];
     if (worst) {
       const [homeless, pods] = [worst.homeless.length, plural(worst.pods, 'Pod')];
       const [names, asked, node] = [nameSome(worst.homeless), formatAmounts(worst.asked), worst.nodes.join(' and ')];
-      const like = `${hurting.length} of ${plural(losses.length, 'Node')}`;
+      const like = `${harmful.length} of ${plural(losses.length, 'Node')}`;
       const mayHelp = idle.filter(
         other =>
           !worst.nodes.includes(other.metadata.name) &&

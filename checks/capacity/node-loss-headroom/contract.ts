@@ -23,14 +23,18 @@ export default defineContract(check, {
       {
         on,
         message: 'noRoom',
-        text: 'has no other place for 1 of the 1 Pod on worker-1 if lost: shop/web-1, which ask for cpu 1500m, memory 1Gi, pods 1 (so it is for 2 of 2 Nodes)',
+        text: 'cannot reschedule 1 of 1 Pod after a failure of worker-1: shop/web-1, requesting cpu 1500m, memory 1Gi, pods 1 (2 of 2 Nodes at risk)',
+        evidence: [
+          'worker-1: cpu 75%, memory 25%, pods 1% requested',
+          'worker-2: cpu 75%, memory 25%, pods 1% requested',
+        ],
       },
     ],
     'fail-one-too-large': [
       {
         on,
         message: 'noRoom',
-        text: 'has no other place for 1 of the 2 Pods on worker-1 if lost: shop/db-0, which ask for cpu 4, memory 16Gi, pods 1 (so it is for 1 of 2 Nodes)',
+        text: 'cannot reschedule 1 of 2 Pods after a failure of worker-1: shop/db-0, requesting cpu 4, memory 16Gi, pods 1 (1 of 2 Nodes at risk)',
       },
     ],
     'fail-no-places': [{ on, message: 'noRoom' }],
@@ -44,12 +48,12 @@ export default defineContract(check, {
       {
         on,
         message: 'noRoom',
-        text: 'has no other place for 1 of the 2 Pods on worker-1 and worker-2 if lost: shop/web-2, which ask for cpu 1500m, memory 1Gi, pods 1 (so it is for 3 of 3 Nodes)',
+        text: 'cannot reschedule 1 of 2 Pods after a failure of worker-1 and worker-2: shop/web-2, requesting cpu 1500m, memory 1Gi, pods 1 (3 of 3 Nodes at risk)',
       },
     ],
     'fail-room-is-in-other-zone': [{ on, message: 'noRoom' }],
     'fail-local-volume': [
-      { on, message: 'pinned', text: 'has 1 Pod that may run on no other Node if theirs is lost: shop/db-0' },
+      { on, message: 'pinned', text: 'has 1 Pod that cannot move to another Node after a Node failure: shop/db-0' },
     ],
     'fail-local-volume-of-ephemeral-claim': [{ on, message: 'pinned' }],
     'fail-low-priority-counts': [{ on, message: 'noRoom' }],
@@ -68,11 +72,11 @@ export default defineContract(check, {
     'pass-autoscaler-trusted': { assumeAutoscaler: true },
   },
   healthyWithout: {
-    'Pod spec.nodeName': 'a Pod that has no Node holds no room and loses no place',
-    'Pod spec.containers.**': 'a Pod that asks for nothing fits on every Node',
-    'Node spec.taints.**': 'a Node without the taint takes the Pods',
-    'Pod spec.volumes.**': 'a Pod without the volume is not tied to its place',
-    'PersistentVolumeClaim spec.volumeName': 'a claim that is not bound ties nobody to a place',
+    'Pod spec.nodeName': 'a Pod without a Node uses no capacity, and is not affected by a Node failure',
+    'Pod spec.containers.**': 'a Pod without requests fits on every Node',
+    'Node spec.taints.**': 'a Node without the taint accepts the Pods',
+    'Pod spec.volumes.**': 'a Pod without the volume is not tied to its Node',
+    'PersistentVolumeClaim spec.volumeName': 'an unbound PersistentVolumeClaim ties no Pod to a Node',
     'PersistentVolume spec.nodeAffinity.**': 'a volume without node affinity can be mounted everywhere',
   },
 });

@@ -50,7 +50,7 @@ function shapesOf(
   reader: Pick<Reader<typeof PersistentVolumeClaim | typeof PersistentVolume>, 'get'>,
 ): (pod: Pod) => Shape {
   const all = sum([...room.values()].map(({ allocatable }) => allocatable));
-  const takers = nodes.filter(node => isReady(node) && !isBeingDeleted(node));
+  const readyNodes = nodes.filter(node => isReady(node) && !isBeingDeleted(node));
   const known = new Map<string, Shape>();
 
   return pod => {
@@ -65,7 +65,7 @@ function shapesOf(
     const allows = (node: Node): boolean =>
       allowsNode(pod, node) && terms.every(term => matchesNodeSelector(term, node));
     const open: string[] = [];
-    for (const node of takers) {
+    for (const node of readyNodes) {
       if (open.length >= needed) break;
       const hasRoom = fits(requests, room.get(node.metadata.name)?.free ?? new Map());
       if (hasRoom && allows(node) && untolerated(pod, node).length === 0) open.push(node.metadata.name);
@@ -96,9 +96,9 @@ interface Loss {
 }
 
 /**
- * Simulates the loss of each Node, and looks for another Node for its Pods. Pods with the fewest possible Nodes come
+ * Simulates the loss of each Node, and finds another Node for its Pods. Pods with the fewest possible Nodes come
  * first, then the largest Pods. Each Pod gets the first Node that has room, so a better placement may exist. Nodes that
- * are not Ready are lost too, because their Pods also need a place. Virtual Nodes are never lost, because each Pod
+ * are not Ready are lost too, because their Pods also need a Node. Virtual Nodes are never lost, because each Pod
  * brings a new virtual Node.
  *
  * The work grows with the number of Pods, not with Pods times Nodes, because each shape lists few open Nodes.
@@ -145,7 +145,7 @@ export function lossesOf(
   return names.map(name => lose([name, ...heaviest.filter(other => other !== name).slice(0, lostNodes - 1)]));
 }
 
-/** The ten fullest Nodes, as lines of evidence: `worker-1: cpu 75%, memory 20%, pods 10% asked for`. */
+/** The ten fullest Nodes, as lines of evidence: `worker-1: cpu 75%, memory 20%, pods 10% requested`. */
 export const useOfNodes = (nodes: readonly Node[], pods: readonly Pod[]): readonly string[] =>
   [...roomOn(nodes, pods)]
     .map(([name, { allocatable, free }]) => {
@@ -154,7 +154,7 @@ export const useOfNodes = (nodes: readonly Node[], pods: readonly Pod[]): readon
         return { resource, percent: all > 0 ? Math.round(100 * (1 - Number(free.get(resource) ?? 0n) / all)) : 0 };
       });
       const text = uses.map(({ resource, percent }) => `${resource} ${percent}%`).join(', ');
-      return { line: `${name}: ${text} asked for`, fullest: Math.max(...uses.map(({ percent }) => percent)) };
+      return { line: `${name}: ${text} requested`, fullest: Math.max(...uses.map(({ percent }) => percent)) };
     })
     .toSorted((a, b) => b.fullest - a.fullest)
     .slice(0, 10)

@@ -4,7 +4,7 @@ import { defineCheck, formatBytes, isUnready } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'No Node has nearly used up its memory',
+  title: 'No Node is low on memory',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/#eviction-signals',
@@ -15,22 +15,22 @@ export default defineCheck({
   grace: '30s',
   options: {
     maxUsageRatio: {
-      description: 'Highest used share of the memory',
+      description: 'Highest accepted ratio of working set to memory capacity',
       type: 'number',
       minimum: 0,
       maximum: 1,
       default: 0.9,
     },
   },
-  messages: { low: 'has only {available} of {capacity} memory left' },
+  messages: { low: 'has only {available} of {capacity} memory available' },
   repair: 'kubectl top pods -A --sort-by=memory  # set memory requests for the largest Pods, or add memory',
 
   examine(node, { cannotTell, options, read, report, skip }) {
-    if (isUnready(node)) return skip('is not Ready');
+    if (isUnready(node)) return skip('is NotReady');
     const { name } = node.metadata;
     const { availableBytes, workingSetBytes } = read(KubeletStatsSummary, { node: name }).node?.memory ?? {};
     if (availableBytes === undefined || workingSetBytes === undefined)
-      return cannotTell('its kubelet reports no use of memory');
+      return cannotTell('its kubelet reports no memory usage');
     const capacity = availableBytes + workingSetBytes;
     if (workingSetBytes <= capacity * options.maxUsageRatio) return;
     report('low', { available: formatBytes(availableBytes), capacity: formatBytes(capacity) });

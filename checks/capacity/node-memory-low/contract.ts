@@ -8,7 +8,7 @@ const on = 'Node worker-1';
 export default defineContract(check, {
   pass: ['pass-enough'],
   fail: {
-    'fail-low': [{ on, message: 'low' }],
+    'fail-low': [{ on, message: 'low', text: 'has only 512Mi of 8Gi memory available' }],
   },
   notApplicable: ['na-not-ready'],
   inconclusive: ['inconclusive-not-reported'],

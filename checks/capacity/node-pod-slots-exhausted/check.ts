@@ -1,10 +1,10 @@
 import { Node, Pod } from 'kubefault/resources';
 import { defineCheck, plural, toRef } from 'kubefault/sdk';
-import { podPlaces, takesPods } from './facts.ts';
+import { acceptsPods, podSlots } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'A Node has a free place for another Pod',
+  title: 'A Node has room for another Pod within its maxPods',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/setup/best-practices/cluster-large/',
@@ -13,7 +13,7 @@ export default defineCheck({
   reads: [Pod],
   options: {
     maxRatio: {
-      description: 'Share of the places for Pods from which on a Node counts as full',
+      description: 'A Node is full above this ratio of Pods to allocatable Pods',
       type: 'number',
       exclusiveMinimum: 0,
       default: 0.95,
@@ -21,24 +21,25 @@ export default defineCheck({
   },
   messages: {
     full: {
-      text: 'has {used} Pods and takes {most}, and {waiting} for a place',
+      text: 'has {used} of at most {most} Pods, and {waiting} Pending (Too many pods)',
       severity: 'high',
     },
-    nearlyFull: 'has {used} Pods and takes {most}, and no other Node has more room',
+    nearlyFull: 'has {used} of at most {most} Pods, and no other Node has more room',
   },
-  repair: 'Add a Node. Or raise maxPods in the kubelet configuration, if the Node has an address for each further Pod.',
+  repair:
+    'Add a Node. Or raise maxPods in the kubelet configuration, if the Node has an IP address for each further Pod.',
 
   examine(node, { cannotTell, derive, options, report, skip }) {
-    if (!takesPods(node)) return skip('takes no ordinary Pods now');
-    const places = derive(podPlaces);
-    const { used = 0, most = 0, waiting = [] } = places.get(node.metadata.name) ?? {};
-    if (most === 0) return cannotTell('does not say how many Pods it takes');
+    if (!acceptsPods(node)) return skip('is not schedulable for ordinary Pods');
+    const slots = derive(podSlots);
+    const { used = 0, most = 0, waiting = [] } = slots.get(node.metadata.name) ?? {};
+    if (most === 0) return cannotTell('does not report status.allocatable.pods');
     if (waiting.length > 0) {
-      const text = `${plural(waiting.length, 'Pod')} ${waiting.length === 1 ? 'waits' : 'wait'}`;
+      const text = `${plural(waiting.length, 'Pod')} ${waiting.length === 1 ? 'is' : 'are'}`;
       return report('full', { used, most, waiting: text }, { related: waiting.map(toRef) });
     }
-    const isFull = (place: { readonly used: number; readonly most: number }): boolean =>
-      place.used / place.most > options.maxRatio;
-    if (isFull({ used, most }) && [...places.values()].every(isFull)) report('nearlyFull', { used, most });
+    const isFull = (slot: { readonly used: number; readonly most: number }): boolean =>
+      slot.used / slot.most > options.maxRatio;
+    if (isFull({ used, most }) && [...slots.values()].every(isFull)) report('nearlyFull', { used, most });
   },
 });

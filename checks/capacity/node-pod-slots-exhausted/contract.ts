@@ -12,14 +12,14 @@ export default defineContract(check, {
     'pass-about-to-be-scheduled',
   ],
   fail: {
-    'fail-pod-waits': [{ on, message: 'full', text: 'has 2 Pods and takes 2, and 1 Pod waits for a place' }],
+    'fail-pod-waits': [{ on, message: 'full', text: 'has 2 of at most 2 Pods, and 1 Pod is Pending (Too many pods)' }],
     'fail-pod-is-being-deleted': [{ on, message: 'full' }],
     'fail-all-full': [
-      { on, message: 'nearlyFull', text: 'has 2 Pods and takes 2, and no other Node has more room' },
+      { on, message: 'nearlyFull', text: 'has 2 of at most 2 Pods, and no other Node has more room' },
       { on: 'Node worker-2', message: 'nearlyFull' },
     ],
   },
   notApplicable: ['na-cordoned', 'na-not-ready', 'na-being-deleted'],
   inconclusive: ['inconclusive-no-allocatable'],
-  healthyWithout: { 'Pod spec.nodeName': 'a Pod without a Node takes no place' },
+  healthyWithout: { 'Pod spec.nodeName': 'a Pod without a Node uses no slot' },
 });

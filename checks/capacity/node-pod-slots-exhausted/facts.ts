@@ -2,31 +2,27 @@ import { Node, Pod } from 'kubefault/resources';
 import {
   type Amounts,
   candidates,
-  condition,
   isBeingDeleted,
-  isCordoned,
+  isUnready,
   nodeRoom,
   notWaiting,
   type Reader,
   repellingTaints,
 } from 'kubefault/sdk';
 
-/** The places for Pods on a Node. */
-interface Places {
+/** The used and allocatable Pod slots of a Node. */
+interface Slots {
   readonly used: number;
   readonly most: number;
-  /** The Pods that could run on the Node if it had another place. */
+  /** The Pods that could run on the Node if it had another slot. */
   readonly waiting: readonly Pod[];
 }
 
-export const takesPods = (node: Node): boolean =>
-  !isBeingDeleted(node) &&
-  !isCordoned(node) &&
-  !['False', 'Unknown'].includes(condition(node, 'Ready')?.status ?? '') &&
-  repellingTaints(node).length === 0;
+export const acceptsPods = (node: Node): boolean =>
+  !isBeingDeleted(node) && !isUnready(node) && repellingTaints(node).length === 0;
 
-/** A fact for `derive`: the places on each Node that takes Pods, by the name of the Node. */
-export function podPlaces({ derive, list }: Reader<typeof Node | typeof Pod>): ReadonlyMap<string, Places> {
+/** A fact for `derive`: the slots on each Node that accepts Pods, by the name of the Node. */
+export function podSlots({ derive, list }: Reader<typeof Node | typeof Pod>): ReadonlyMap<string, Slots> {
   const room = derive(nodeRoom);
   const waiting = new Map<string, Pod[]>();
   for (const pod of list(Pod).filter(pod => notWaiting(pod) === undefined)) {
@@ -41,14 +37,14 @@ export function podPlaces({ derive, list }: Reader<typeof Node | typeof Pod>): R
   }
   return new Map(
     list(Node)
-      .filter(takesPods)
+      .filter(acceptsPods)
       .map(({ metadata: { name } }) => {
         const { allocatable, free } = room.get(name) ?? {};
-        const most = places(allocatable);
-        return [name, { used: most - places(free), most, waiting: waiting.get(name) ?? [] }];
+        const most = slots(allocatable);
+        return [name, { used: most - slots(free), most, waiting: waiting.get(name) ?? [] }];
       }),
   );
 }
 
 /** Amounts are in billionths. */
-const places = (amounts: Amounts = new Map()): number => Number(amounts.get('pods') ?? 0n) / 1e9;
+const slots = (amounts: Amounts = new Map()): number => Number(amounts.get('pods') ?? 0n) / 1e9;

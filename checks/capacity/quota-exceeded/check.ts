@@ -5,7 +5,7 @@ import { namesQuota, uncountedIn, usageOf } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'Every ResourceQuota leaves room and admits the Pods that its namespace wants',
+  title: 'No ResourceQuota is nearly used up or rejects the Pods of a workload',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/policy/resource-quotas/',
@@ -15,23 +15,23 @@ export default defineCheck({
   documents: [EventsOf],
   options: {
     warnRatio: {
-      description: 'Share of a limit at which its use is reported',
+      description: 'Ratio of used to hard from which a limit is reported',
       type: 'number',
       exclusiveMinimum: 0,
       default: 0.9,
     },
-    window: { description: 'Older events of a refusal say nothing', type: 'string', format: 'duration', default: '1h' },
+    window: { description: 'Maximum age of a FailedCreate event', type: 'string', format: 'duration', default: '1h' },
   },
   messages: {
-    exhausted: 'has no room for {pods}: {refusal}',
+    exhausted: 'has no room for {pods} (FailedCreate): {refusal}',
     demanding: {
-      text: 'does not admit {pods}, which do not set what it demands: {refusal}',
+      text: 'rejects {pods}, which lack required requests or limits: {refusal}',
       repair:
         'kubectl set resources {workload} -n {object.namespace} --limits=cpu=CPU,memory=MEMORY  # or add a LimitRange with defaults',
     },
-    nearlyUsed: { text: 'is used to {usage}', severity: 'low' },
+    nearlyUsed: { text: 'is at or near its limit: {usage}', severity: 'low' },
     notCounted: {
-      text: 'limits {resources}, which this cluster does not count: the limit holds nobody back',
+      text: 'limits {resources}, which this cluster does not count: the limit has no effect',
       severity: 'low',
       repair: 'kubectl edit {object}  # under spec.hard, correct or remove the limits that are not counted',
     },
@@ -53,15 +53,15 @@ export default defineCheck({
     const usage = usageOf(quota);
     if (!usage) {
       const since = lastWritten(quota.metadata, 'spec');
-      return cannotTell('what is used of it has not been counted yet', since ? { since, grace: '1m' } : undefined);
+      return cannotTell('its usage has not been calculated yet', since ? { since, grace: '1m' } : undefined);
     }
-    if (usage.some(({ ratio }) => ratio === undefined)) cannotTell('has a limit that is no quantity');
+    if (usage.some(({ ratio }) => ratio === undefined)) cannotTell('has a limit that is not a quantity');
     const full = usage.filter(({ ratio = 0 }) => ratio >= options.warnRatio);
     const text = full.map(({ resource, used, hard }) => `${used} of ${hard} ${resource}`).join(', ');
     if (full.length > 0) report('nearlyUsed', { usage: text });
     const uncounted = uncountedIn(quota);
     if (uncounted.length > 0) report('notCounted', { resources: excerpt(uncounted.join(', ')) });
-    if (unclear.length > 0) cannotTell('a workload may lack Pods, and nothing recent says whether it was refused one');
+    if (unclear.length > 0) cannotTell('a workload may lack Pods, and no recent event shows the reason');
   },
 
   evidence: quota => (usageOf(quota) ?? []).map(({ resource, used, hard }) => `${resource}: ${used} of ${hard} used`),

@@ -3,7 +3,7 @@ import check from './check.ts';
 
 const on = 'ResourceQuota shop/team';
 const exhausted = [{ on, message: 'exhausted' }] as const;
-const notRefused = 'a workload that was refused a Pod says so';
+const notRefused = 'a workload reports each rejected Pod';
 
 export default defineContract(check, {
   pass: [
@@ -23,7 +23,8 @@ export default defineContract(check, {
       {
         on,
         message: 'exhausted',
-        text: 'has no room for Pods of Deployment shop/cart: pods "cart-5d9c7b-x2x4z" is forbidden: exceeded quota: team, requested: pods=1, used: pods=10, limited: pods=10',
+        text: 'has no room for Pods of Deployment shop/cart (FailedCreate): pods "cart-5d9c7b-x2x4z" is forbidden: exceeded quota: team, requested: pods=1, used: pods=10, limited: pods=10',
+        evidence: ['pods: 10 of 10 used', 'requests.cpu: 1 of 4 used'],
       },
     ],
     'fail-surge': exhausted,
@@ -31,7 +32,7 @@ export default defineContract(check, {
       {
         on,
         message: 'exhausted',
-        text: 'has no room for Pods of Deployment shop/cart and 1 other workload: pods "cart-5d9c7b-x2x4z" is forbidden: exceeded quota: team, requested: pods=1, used: pods=10, limited: pods=10',
+        text: 'has no room for Pods of Deployment shop/cart and 1 other workload (FailedCreate): pods "cart-5d9c7b-x2x4z" is forbidden: exceeded quota: team, requested: pods=1, used: pods=10, limited: pods=10',
       },
     ],
     'fail-stateful-set': exhausted,
@@ -42,22 +43,24 @@ export default defineContract(check, {
       {
         on,
         message: 'demanding',
-        text: 'does not admit Pods of Deployment shop/cart, which do not set what it demands: pods "cart-5d9c7b-x2x4z" is forbidden: failed quota: team: must specify limits.cpu for: cart',
+        text: 'rejects Pods of Deployment shop/cart, which lack required requests or limits: pods "cart-5d9c7b-x2x4z" is forbidden: failed quota: team: must specify limits.cpu for: cart',
       },
     ],
     'fail-both': [
       { on, message: 'exhausted' },
       { on, message: 'demanding' },
     ],
-    'fail-nearly-used': [{ on, message: 'nearlyUsed', text: 'is used to 9 of 10 pods, 1000Mi of 1Gi requests.memory' }],
+    'fail-nearly-used': [
+      { on, message: 'nearlyUsed', text: 'is at or near its limit: 9 of 10 pods, 1000Mi of 1Gi requests.memory' },
+    ],
     'fail-not-counted': [
       {
         on,
         message: 'notCounted',
-        text: 'limits count/deployments.extensions, which this cluster does not count: the limit holds nobody back',
+        text: 'limits count/deployments.extensions, which this cluster does not count: the limit has no effect',
       },
     ],
-    'fail-more-than-allowed': [{ on, message: 'nearlyUsed', text: 'is used to 5 of 3 pods' }],
+    'fail-more-than-allowed': [{ on, message: 'nearlyUsed', text: 'is at or near its limit: 5 of 3 pods' }],
     'fail-quota-used-up': [{ on: 'ResourceQuota quota-used-up/team', message: 'exhausted' }],
   },
   notApplicable: ['na-deleted'],

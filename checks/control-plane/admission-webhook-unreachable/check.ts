@@ -14,26 +14,26 @@ const ignoreIt = 'kubectl edit {object}  # set failurePolicy: Ignore until the w
 
 export default defineCheck({
   version: 1,
-  title: 'Every admission webhook can be called',
+  title: 'Every admission webhook is reachable',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#failure-policy',
   subject: [ValidatingWebhookConfiguration, MutatingWebhookConfiguration],
   reads: [Service, EndpointSlice, Pod, ReplicaSet, Namespace],
   messages: {
-    blocks: { text: 'webhook {webhook} blocks what it matches: {problem}', repair: ignoreIt },
+    blocks: { text: 'webhook {webhook} blocks matching requests: {problem}', repair: ignoreIt },
     blocksSystem: {
-      text: 'webhook {webhook} blocks what it matches, Pods of kube-system, Nodes or Leases among it: {problem}',
+      text: 'webhook {webhook} blocks matching requests, including Nodes, or Pods or Leases in kube-system: {problem}',
       severity: 'critical',
       repair: ignoreIt,
     },
-    passedOver: { text: 'webhook {webhook} is passed over (failurePolicy Ignore): {problem}', severity: 'low' },
+    passedOver: { text: 'webhook {webhook} is skipped (failurePolicy Ignore): {problem}', severity: 'low' },
     untrusted: {
-      text: 'webhook {webhook} has no caBundle: only an authority that the API server trusts anyway can vouch for it',
+      text: 'webhook {webhook} has no caBundle: calls fail with x509 unless the API server already trusts its CA',
       confidence: 'suspected',
     },
     untrustedIgnored: {
-      text: 'webhook {webhook} (failurePolicy Ignore) has no caBundle: it may be passed over',
+      text: 'webhook {webhook} (failurePolicy Ignore) has no caBundle, so the API server may skip the webhook',
       severity: 'low',
       confidence: 'suspected',
     },
@@ -47,7 +47,7 @@ export default defineCheck({
 
   examine(configuration, { cannotTell, derive, get, list, older, report, skip }) {
     const webhooks = (configuration.webhooks ?? []).filter(({ rules }) => rules?.length);
-    if (webhooks.length === 0) return skip('has no webhook that is ever called');
+    if (webhooks.length === 0) return skip('has no webhook with rules');
     for (const webhook of webhooks) {
       const { name = '', clientConfig: { url, service, caBundle = '' } = {}, failurePolicy } = webhook;
       const backend = webhookBackend(service, { derive, get, list });

@@ -22,7 +22,10 @@ export default defineContract(check, {
       {
         on,
         message: 'blocks',
-        text: 'webhook rules.shop.example.com blocks what it matches: Service shop/rules does not exist',
+        text: 'webhook rules.shop.example.com blocks matching requests: Service shop/rules does not exist',
+        evidence: [
+          'webhook rules.shop.example.com: CREATE of deployments; failurePolicy Fail, timeout 10s, in all namespaces',
+        ],
       },
     ],
     'fail-default-policy': [{ on: 'MutatingWebhookConfiguration shop-rules', message: 'blocks' }],
@@ -30,21 +33,21 @@ export default defineContract(check, {
       {
         on,
         message: 'blocks',
-        text: 'webhook rules.shop.example.com blocks what it matches: Service shop/rules has no port 8443',
+        text: 'webhook rules.shop.example.com blocks matching requests: Service shop/rules has no port 8443',
       },
     ],
     'fail-none-ready': [
       {
         on,
         message: 'blocks',
-        text: 'webhook rules.shop.example.com blocks what it matches: Service shop/rules has no ready endpoint for port 443',
+        text: 'webhook rules.shop.example.com blocks matching requests: Service shop/rules has no ready endpoint for port 443',
       },
     ],
     'fail-headless': [
       {
         on,
         message: 'blocks',
-        text: 'webhook rules.shop.example.com blocks what it matches: Service shop/rules is headless, and the API server calls the ClusterIP',
+        text: 'webhook rules.shop.example.com blocks matching requests: Service shop/rules is headless, and the API server calls the ClusterIP',
       },
     ],
     'fail-endpoints-null': [{ on, message: 'blocks' }],
@@ -53,25 +56,43 @@ export default defineContract(check, {
       {
         on,
         message: 'blocks',
-        text: 'webhook rules.shop.example.com blocks what it matches: the certificates in its caBundle expired at 2025-12-01T00:00:00Z',
+        text: 'webhook rules.shop.example.com blocks matching requests: the certificates in its caBundle expired at 2025-12-01T00:00:00Z',
       },
     ],
     'fail-ca-unreadable': [{ on, message: 'blocks' }],
     'fail-ca-expired-by-url': [{ on, message: 'blocks' }],
-    'fail-ca-empty': [{ on, message: 'untrusted' }],
-    'fail-ca-empty-and-ignored': [{ on, message: 'untrustedIgnored' }],
+    'fail-ca-empty': [
+      {
+        on,
+        message: 'untrusted',
+        text: 'webhook rules.shop.example.com has no caBundle: calls fail with x509 unless the API server already trusts its CA',
+      },
+    ],
+    'fail-ca-empty-and-ignored': [
+      {
+        on,
+        message: 'untrustedIgnored',
+        text: 'webhook rules.shop.example.com (failurePolicy Ignore) has no caBundle, so the API server may skip the webhook',
+      },
+    ],
     'fail-second-call-of-a-message': [{ on, message: 'blocks' }],
     'fail-service-missing-and-ca-expired': [{ on, message: 'blocks' }],
     'fail-call-failed': [
       {
         on,
         message: 'blocks',
-        text: 'webhook rules.shop.example.com blocks what it matches: ReplicaSet shop/web-5b79 waits since a call failed: failed to call webhook: Post "https://rules.shop.svc:443/?...": context deadline exceeded',
+        text: 'webhook rules.shop.example.com blocks matching requests: ReplicaSet shop/web-5b79 reports "failed calling webhook": failed to call webhook: Post "https://rules.shop.svc:443/?...": context deadline exceeded',
       },
     ],
     'fail-call-by-url-failed': [{ on, message: 'blocks' }],
     'fail-namespace-cannot-be-emptied': [{ on, message: 'blocks' }],
-    'fail-pods-everywhere': [{ on, message: 'blocksSystem' }],
+    'fail-pods-everywhere': [
+      {
+        on,
+        message: 'blocksSystem',
+        text: 'webhook rules.shop.example.com blocks matching requests, including Nodes, or Pods or Leases in kube-system: Service shop/rules does not exist',
+      },
+    ],
     'fail-every-resource': [{ on, message: 'blocksSystem' }],
     'fail-pods-of-most-namespaces': [{ on, message: 'blocksSystem' }],
     'fail-node-status': [{ on, message: 'blocksSystem' }],
@@ -81,18 +102,24 @@ export default defineContract(check, {
     'fail-pods-with-a-label': [{ on, message: 'blocks' }],
     'fail-pods-under-a-condition': [{ on, message: 'blocks' }],
     'fail-pods-exec': [{ on, message: 'blocks' }],
-    'fail-ignored': [{ on, message: 'passedOver' }],
+    'fail-ignored': [
+      {
+        on,
+        message: 'passedOver',
+        text: 'webhook rules.shop.example.com is skipped (failurePolicy Ignore): Service shop/rules does not exist',
+      },
+    ],
     'fail-second-webhook': [{ on, message: 'blocks' }],
     'fail-webhook-left-behind': [{ on: 'ValidatingWebhookConfiguration image-policy', message: 'blocks' }],
   },
   notApplicable: ['na-no-webhooks', 'na-no-rules'],
   inconclusive: ['inconclusive-names-nothing'],
   healthyWithout: {
-    'Service spec.clusterIP': 'a Service has a cluster address unless it says None',
-    'Pod metadata.annotations': 'an API server that is no static Pod is not seen, and may route to endpoints',
+    'Service spec.clusterIP': 'a Service has a ClusterIP unless the field is None',
+    'Pod metadata.annotations': 'an API server that is not a static Pod is not visible, and may route to endpoints',
     'Pod metadata.annotations.kubernetes.io/config.mirror':
-      'an API server that is no static Pod is not seen, and may route to endpoints',
-    'Pod spec.(containers[])': 'an API server whose flags are not seen may route to endpoints',
+      'an API server that is not a static Pod is not visible, and may route to endpoints',
+    'Pod spec.(containers[])': 'an API server whose flags are not visible may route to endpoints',
     'ValidatingWebhookConfiguration webhooks': 'without webhooks nothing is called',
     'ValidatingWebhookConfiguration webhooks[]': 'a webhook that is not there is not called',
     'ValidatingWebhookConfiguration webhooks[].rules': 'a webhook without rules is never called',
@@ -104,7 +131,7 @@ export default defineContract(check, {
     'ValidatingWebhookConfiguration webhooks[].clientConfig.service.port':
       'port 443 is the default, and the Service has it',
     'ValidatingWebhookConfiguration webhooks[].clientConfig.caBundle':
-      'a webhook by URL may have a certificate of a public authority',
+      'a webhook by URL may have a certificate from a public CA',
     'EndpointSlice endpoints[].(conditions.ready)': 'a condition that is not set means ready',
     'ReplicaSet (status.conditions[].message)': 'without the message of the condition no call is known to have failed',
     'Namespace (status.conditions[].message)': 'without the message of the condition no call is known to have failed',

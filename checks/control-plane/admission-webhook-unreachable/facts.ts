@@ -25,7 +25,7 @@ export function describeWebhook({ name, rules = [], ...webhook }: Webhook): stri
     ({ operations = [], resources = [] }) => `${operations.join(',')} of ${resources.join(',')}`,
   );
   const isLimited = Object.values(namespaceSelector).some(terms => Object.keys(terms ?? {}).length > 0);
-  const where = isLimited ? 'the namespaces that its selector matches' : 'all namespaces';
+  const where = isLimited ? 'the namespaces that its namespaceSelector matches' : 'all namespaces';
   return `webhook ${name}: ${matched.join('; ')}; failurePolicy ${failurePolicy}, timeout ${timeoutSeconds}s, in ${where}`;
 }
 
@@ -61,7 +61,7 @@ export function failedCalls({
   );
   const calls = new Map<string, FailedCalls>();
   for (const { webhook, why, since, on } of failing) {
-    const { problem = `${formatRef(on)} waits since a call failed: ${excerpt(why, 120)}`, related = [] } =
+    const { problem = `${formatRef(on)} reports "failed calling webhook": ${excerpt(why, 120)}`, related = [] } =
       calls.get(webhook) ?? {};
     const first = [calls.get(webhook)?.since, since].flatMap(time => time ?? []).toSorted()[0];
     calls.set(webhook, { problem, since: first, related: [...related, on].slice(0, 10) });

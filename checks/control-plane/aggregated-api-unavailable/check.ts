@@ -26,7 +26,7 @@ export default defineCheck({
       repair: 'Repair Service {service} and its Pods. If they are uninstalled: kubectl delete {object}',
     },
     notChecked: {
-      text: 'has no condition that says whether it is available',
+      text: 'has no Available condition',
       repair: 'Restart the API servers, one after the other: they write this condition.',
     },
   },

@@ -9,7 +9,7 @@ const paths = [
 
 export default defineCheck({
   version: 1,
-  title: 'An API server that answers is ready',
+  title: 'An API server that responds passes /readyz and /livez',
   severity: 'critical',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/reference/using-api/health-checks/',
@@ -26,10 +26,10 @@ export default defineCheck({
   },
   messages: {
     checkFails: 'its API server reports that {check} fails (/{path})',
-    statusOnly: 'its API server answers {status} to /{path} and names no check that fails',
+    statusOnly: 'its API server returns {status} for /{path} and names no failing check',
   },
   repair:
-    'crictl logs --tail 50 $(crictl ps -l -q --name kube-apiserver)  # on each control plane Node; the log says why',
+    'crictl logs --tail 50 $(crictl ps -l -q --name kube-apiserver)  # on each control plane Node; shows the reason',
   causedBy: {
     'access/secret-decryption-failing': 'cluster-wide',
     'etcd/api-server-cannot-reach-etcd': 'cluster-wide',
@@ -38,14 +38,14 @@ export default defineCheck({
   },
 
   examine(_, { options, read, report }) {
-    const told = new Set<string>(options.ignoreChecks);
+    const handled = new Set<string>(options.ignoreChecks);
     for (const { path, document } of paths) {
       const health = read(document, {});
       const names = failing(health).map(({ name }) => name);
       if (!health.healthy && names.length === 0) report('statusOnly', { status: health.status, path }, { key: path });
-      for (const name of names.filter(name => !told.has(name)))
+      for (const name of names.filter(name => !handled.has(name)))
         report('checkFails', { check: excerpt(name, 100), path }, { key: name });
-      for (const name of names) told.add(name);
+      for (const name of names) handled.add(name);
     }
   },
 

@@ -2,14 +2,23 @@ import { defineContract } from 'kubefault/testing';
 import check from './check.ts';
 
 const on = 'Cluster cluster';
-/** Nothing in an answer says since when: a fixture, which is one look, fails at once or not at all. */
+/** A response has no timestamps, and a fixture shows one moment. So a fixture fails only without a grace. */
 const atOnce = { grace: '0s' };
 
 export default defineContract(check, {
   pass: ['pass-ready', 'pass-status-alone', 'pass-ignored-check-fails', 'pass-excluded'],
   fail: {
     'fail-etcd': [
-      { on, message: 'checkFails', text: 'its API server reports that etcd fails (/readyz)' },
+      {
+        on,
+        message: 'checkFails',
+        text: 'its API server reports that etcd fails (/readyz)',
+        evidence: [
+          '/readyz: etcd failed: reason withheld',
+          '/readyz: etcd-readiness failed: reason withheld',
+          '/livez: etcd failed: reason withheld',
+        ],
+      },
       { on, message: 'checkFails', text: 'its API server reports that etcd-readiness fails (/readyz)' },
     ],
     'fail-hook': [{ on, message: 'checkFails' }],
@@ -17,7 +26,7 @@ export default defineContract(check, {
     'fail-live-not-recorded': [{ on, message: 'checkFails' }],
     'fail-one-ignored': [{ on, message: 'checkFails', text: 'its API server reports that etcd fails (/readyz)' }],
     'fail-lines-withheld': [
-      { on, message: 'statusOnly', text: 'its API server answers 500 to /readyz and names no check that fails' },
+      { on, message: 'statusOnly', text: 'its API server returns 500 for /readyz and names no failing check' },
     ],
     'fail-unavailable': [{ on, message: 'statusOnly' }],
   },

@@ -18,11 +18,11 @@ import { externalComponents, managers, workloadsOf } from './facts.ts';
 const settled = '2m';
 
 /** A finding names at most this many Nodes. */
-const most = 20;
+const maxNodes = 20;
 
 export default defineCheck({
   version: 2,
-  title: 'A cloud controller manager is active where one is needed',
+  title: 'A cloud-controller-manager is active if the cluster needs one',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/running-cloud-controller/',
@@ -30,7 +30,7 @@ export default defineCheck({
   reads: [Node, Pod, Lease, DaemonSet, Deployment],
   grace: '5m',
   options: {
-    maxAge: { description: 'Age of a Lease that is stale', type: 'string', format: 'duration', default: '60s' },
+    maxAge: { description: 'An older Lease renewal is stale', type: 'string', format: 'duration', default: '60s' },
     names: {
       description: 'Parts of the names of the controller, its Pods and its Lease',
       type: 'array',
@@ -39,13 +39,13 @@ export default defineCheck({
     },
   },
   messages: {
-    missing: 'has no active cloud controller manager, though there is {sign}: {found}',
+    missing: 'has {sign}, but no active cloud-controller-manager: {found}',
     everyWorkerWaits: {
-      text: 'has no active cloud controller manager, and no worker Node takes Pods before there is one ({sign}): {found}',
+      text: 'has no active cloud-controller-manager, so no worker Node accepts Pods ({sign}): {found}',
       severity: 'critical',
     },
   },
-  repair: 'Install the cloud controller manager of your provider. If it is installed, repair its Pods.',
+  repair: 'Install the cloud-controller-manager of your provider. If it is installed, repair its Pods.',
   causedBy: { 'access/service-account-missing': 'related' },
 
   examine(_, { cannotTell, derive, list, older, options, report }) {
@@ -61,15 +61,15 @@ export default defineCheck({
     const tainted = nodes.flatMap(({ metadata }) => lastManaged(metadata, 'spec') ?? []);
     const began = nodes.length > 0 ? tainted : external.pods.flatMap(({ status }) => status?.startTime ?? []);
     const since = later(earliest(began), ...found.ended);
-    const waiting = `${plural(nodes.length, 'Node')} with the taint uninitialized`;
+    const waiting = `${plural(nodes.length, 'Node')} with the taint node.cloudprovider.kubernetes.io/uninitialized`;
     const sign = first && nodes.length === 0 ? `a ${componentOf(first)} with --cloud-provider=external` : waiting;
     const message = includesEveryWorker ? 'everyWorkerWaits' : 'missing';
-    const data = { sign, found: excerpt(found.found.join(', ')) || 'there is neither a Lease nor a Pod of one' };
+    const data = { sign, found: excerpt(found.found.join(', ')) || 'no Lease or Pod has its name' };
     report(message, data, {
       since,
       *related(reader) {
         yield* withNodes(found.pods);
-        yield* nodes.slice(0, most).map(toRef);
+        yield* nodes.slice(0, maxNodes).map(toRef);
         yield* workloadsOf(options.names, reader);
       },
       instead() {
@@ -81,9 +81,9 @@ export default defineCheck({
   },
 
   evidence: (_, { derive }) => [
-    ...derive(externalComponents).pods.map(pod => `${formatRef(toRef(pod))} is told --cloud-provider=external`),
+    ...derive(externalComponents).pods.map(pod => `${formatRef(toRef(pod))} sets --cloud-provider=external`),
     ...derive(uninitializedNodes)
-      .nodes.slice(0, most)
+      .nodes.slice(0, maxNodes)
       .map(({ metadata, spec }) => `Node ${metadata.name} is tainted, providerID ${spec?.providerID ?? '(none)'}`),
   ],
 });

@@ -17,7 +17,8 @@ export default defineContract(check, {
       {
         on,
         message: 'everyWorkerWaits',
-        text: 'has no active cloud controller manager, and no worker Node takes Pods before there is one (1 Node with the taint uninitialized): there is neither a Lease nor a Pod of one',
+        text: 'has no active cloud-controller-manager, so no worker Node accepts Pods (1 Node with the taint node.cloudprovider.kubernetes.io/uninitialized): no Lease or Pod has its name',
+        evidence: ['Node worker-1 is tainted, providerID (none)'],
       },
     ],
     'fail-one-node-waits': [{ on, message: 'missing' }],
@@ -25,14 +26,14 @@ export default defineContract(check, {
       {
         on,
         message: 'missing',
-        text: 'has no active cloud controller manager, though there is a kube-controller-manager with --cloud-provider=external: there is neither a Lease nor a Pod of one',
+        text: 'has a kube-controller-manager with --cloud-provider=external, but no active cloud-controller-manager: no Lease or Pod has its name',
       },
     ],
     'fail-its-pod-is-pending': [
       {
         on,
         message: 'everyWorkerWaits',
-        text: 'has no active cloud controller manager, and no worker Node takes Pods before there is one (2 Nodes with the taint uninitialized): Pod kube-system/lab-cloud-controller-manager-1 is Pending, Ready unknown',
+        text: 'has no active cloud-controller-manager, so no worker Node accepts Pods (2 Nodes with the taint node.cloudprovider.kubernetes.io/uninitialized): Pod kube-system/lab-cloud-controller-manager-1 is Pending, Ready unknown',
       },
     ],
     'fail-its-workload-has-no-pod': [{ on, message: 'everyWorkerWaits' }],
@@ -40,7 +41,7 @@ export default defineContract(check, {
       {
         on,
         message: 'missing',
-        text: 'has no active cloud controller manager, though there is 1 Node with the taint uninitialized: Lease kube-system/cloud-controller-manager was last renewed at 2026-01-01T11:40:00.000000Z',
+        text: 'has 1 Node with the taint node.cloudprovider.kubernetes.io/uninitialized, but no active cloud-controller-manager: Lease kube-system/cloud-controller-manager was last renewed at 2026-01-01T11:40:00.000000Z',
       },
     ],
     'fail-lease-without-holder': [{ on, message: 'missing' }],
@@ -57,11 +58,10 @@ export default defineContract(check, {
   ],
   options: { 'pass-other-names': { names: ['lab-ccm'] } },
   healthyWithout: {
-    'Node spec.(taints[])': 'a Node without the taint is initialised',
-    'Node spec.taints[].key': 'a taint without a key is another one',
-    'Pod metadata.annotations': 'a Pod that mirrors nothing is no static Pod, whatever its name',
-    'Pod metadata.annotations.kubernetes.io/config.mirror':
-      'a Pod that mirrors nothing is no static Pod, whatever its name',
-    'Pod spec.containers[].command[]': 'without the flag nothing asks for a cloud provider',
+    'Node spec.(taints[])': 'a Node without the taint is initialized',
+    'Node spec.taints[].key': 'a taint without the key is another taint',
+    'Pod metadata.annotations': 'a Pod without the mirror annotation is not a static Pod',
+    'Pod metadata.annotations.kubernetes.io/config.mirror': 'a Pod without the mirror annotation is not a static Pod',
+    'Pod spec.containers[].command[]': 'without the flag no component needs a cloud provider',
   },
 });

@@ -44,7 +44,7 @@ interface Managers {
  * A manager is active if its Lease was renewed recently, or if its Pod has been Ready for long enough. If a Pod without
  * a readiness probe keeps crashing, it is Ready for a moment after each start.
  *
- * `isLate` says if a renewTime is too old. `isSettled` says if a Pod has been Ready for long enough.
+ * `isLate` tests whether a renewTime is too old, and `isSettled` whether a Pod has been Ready for long enough.
  * https://kubernetes.io/docs/tasks/administer-cluster/running-cloud-controller/
  */
 export function managers(

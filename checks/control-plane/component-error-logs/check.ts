@@ -6,7 +6,7 @@ const leaders = ['kube-scheduler', 'kube-controller-manager'];
 
 export default defineCheck({
   version: 1,
-  title: 'No scheduler or controller manager that does not work fails to use the API server',
+  title: 'No unhealthy kube-scheduler or kube-controller-manager logs failed API requests',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-cluster/#looking-at-logs',
@@ -30,20 +30,20 @@ export default defineCheck({
 
   examine(pod, { cannotTell, get, list, older, read, report, skip }) {
     const component = componentOf(pod);
-    if (!component || !leaders.includes(component)) return skip('is no scheduler or controller manager');
+    if (!component || !leaders.includes(component)) return skip('is not a kube-scheduler or kube-controller-manager');
     const { namespace = '', name } = pod.metadata;
     const container = pod.status?.containerStatuses?.find(status => status.name === component);
     const state = container?.state;
-    if (state?.waiting || state?.terminated) return skip('does not run');
+    if (state?.waiting || state?.terminated) return skip('is not running');
     if (!state?.running) return cannotTell('the state of its container is not reported');
     const lease = get(Lease, { namespace: 'kube-system', name: component });
     const problem = examineLeader(lease, component, { list }, time => older(time, '1m'));
     const lacksLeader = problem !== undefined && !('skip' in problem);
-    // If a Node is lost, its Pods are not Ready, although the kubelet has last said that their containers are.
+    // If a Node is lost, its Pods are not Ready, although the kubelet last reported their containers as ready.
     if (!lacksLeader && container?.ready) return skip('is Ready, and its component works');
     const log = read(PodLog, { namespace, pod: name, container: component });
     const failures = log && failedRequests(log, older);
-    if (!log || failures === 'unknown') return cannotTell('its log does not say when a request failed');
+    if (!log || failures === 'unknown') return cannotTell('its log has no timestamps for failed requests');
     if (!failures) return;
     const { error, since } = failures;
     const file = `${component.replace('kube-', '')}.conf`;

@@ -11,5 +11,5 @@ export default defineContract(check, {
   },
   notApplicable: ['na-works', 'na-no-lease', 'na-crashed', 'na-other-component'],
   inconclusive: ['inconclusive-not-recorded', 'inconclusive-no-times', 'inconclusive-no-state'],
-  healthyWithout: { 'Pod metadata.annotations.**': 'the annotation says that a Pod is static' },
+  healthyWithout: { 'Pod metadata.annotations.**': 'only the mirror annotation marks a static Pod' },
 });

@@ -26,7 +26,7 @@ const usesOwnEtcd = ({ spec }: Pod): boolean =>
 
 export default defineCheck({
   version: 1,
-  title: 'Every control plane Node runs all components that belong on it',
+  title: 'Every control plane Node runs all of its static Pod components',
   severity: 'high',
   profile: 'platform',
   reference:
@@ -39,14 +39,14 @@ export default defineCheck({
     missing: 'does not run {component}',
     missingEverywhere: {
       escalates: 'missing',
-      text: 'does not run {component}, and no other Node has a Ready one',
+      text: 'does not run {component}, and no other Node has a Ready {component}',
       severity: 'critical',
     },
     none: {
       text: 'runs no component of the control plane, although other control plane Nodes do',
       severity: 'medium',
       confidence: 'suspected',
-      repair: 'Look for staticPodPath in /var/lib/kubelet/config.yaml, and for manifests in that folder.',
+      repair: 'Check staticPodPath in /var/lib/kubelet/config.yaml, and the manifests in that directory.',
     },
   },
   repair: 'Restore /etc/kubernetes/manifests/{component}.yaml on Node {object.name}, or correct its YAML.',
@@ -57,19 +57,19 @@ export default defineCheck({
 
   examine(node, { cannotTell, derive, list, report, skip }) {
     const { name } = node.metadata;
-    if (!isControlPlaneNode(node)) return skip('is no control plane Node');
+    if (!isControlPlaneNode(node)) return skip('is not a control plane Node');
     const pods = derive(staticComponents);
     if (!sideBySide.some(component => pods.has(component)))
       return skip('no Node runs the control plane as static Pods');
     const ready = condition(node, 'Ready')?.status;
-    if (ready === 'False') return skip('is not Ready');
-    if (ready !== 'True') return cannotTell('does not report, so its static Pods may be of the past');
+    if (ready === 'False') return skip('is NotReady');
+    if (ready !== 'True') return cannotTell('does not report its status, so its mirror Pods may be outdated');
 
     const podHere = (component: string) => pods.get(component)?.find(({ spec }) => spec?.nodeName === name);
     if (!sideBySide.some(podHere)) return report('none', {});
     const server = podHere('kube-apiserver');
-    if (pods.has('etcd') && server && !usesOwnEtcd(server) && !hasCommandLine(server))
-      cannotTell('the flags of its API server are not known: they say whether etcd runs here');
+    if (pods.has('etcd') && server && !hasCommandLine(server))
+      cannotTell('the flags of its API server are not known, so etcd may belong on this Node');
     const ownsEtcd =
       pods.has('etcd') && server && usesOwnEtcd(server) && (hasEtcdRole(node) || !list(Node).some(hasEtcdRole));
     for (const component of [...sideBySide, ...(ownsEtcd ? ['etcd'] : [])].filter(expected => !podHere(expected))) {

@@ -2,7 +2,7 @@ import { defineContract } from 'kubefault/testing';
 import check from './check.ts';
 
 const on = 'Node cp-1';
-/** A fixture is one look, and no object says when a Pod vanished. */
+/** A fixture shows one moment, and no object records when a Pod disappeared. */
 const atOnce = { grace: '0s' };
 
 export default defineContract(check, {
@@ -12,12 +12,19 @@ export default defineContract(check, {
       {
         on,
         message: 'missingEverywhere',
-        text: 'does not run kube-scheduler, and no other Node has a Ready one',
+        text: 'does not run kube-scheduler, and no other Node has a Ready kube-scheduler',
+        evidence: [
+          'etcd runs on this Node',
+          'kube-apiserver runs on this Node',
+          'kube-controller-manager runs on this Node',
+        ],
       },
     ],
     'fail-one-of-two': [{ on, message: 'missing', text: 'does not run kube-controller-manager' }],
     'fail-etcd-missing': [{ on, message: 'missing', text: 'does not run etcd' }],
-    'fail-nothing-runs': [{ on, message: 'none' }],
+    'fail-nothing-runs': [
+      { on, message: 'none', text: 'runs no component of the control plane, although other control plane Nodes do' },
+    ],
   },
   notApplicable: ['na-no-static-pods', 'na-worker', 'na-not-ready'],
   inconclusive: ['inconclusive-just-vanished', 'inconclusive-node-silent'],
@@ -28,8 +35,8 @@ export default defineContract(check, {
     'fail-nothing-runs': atOnce,
   },
   healthyWithout: {
-    'Node metadata.labels': 'the label says that a Node belongs to the control plane',
-    'Pod metadata.annotations.**': 'the annotation says that a Pod is static',
+    'Node metadata.labels': 'only the label marks a control plane Node',
+    'Pod metadata.annotations.**': 'only the mirror annotation marks a static Pod',
     'Pod spec.containers[].command[]': 'an API server without the flag gets its etcd from a file',
   },
 });

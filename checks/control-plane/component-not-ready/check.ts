@@ -14,7 +14,7 @@ import { componentIn, peersOf } from './facts.ts';
 
 export default defineCheck({
   version: 2,
-  title: 'Every Pod of the control plane is Ready and stays up',
+  title: 'Every control plane Pod is Ready and does not restart often',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-cluster/#looking-at-logs',
@@ -25,27 +25,27 @@ export default defineCheck({
   grace: '2m',
   options: {
     extraComponents: {
-      description: 'Prefixes of the names of other Pods in kube-system that count: proxies in front of the API servers',
+      description: 'Name prefixes of further Pods in kube-system to examine, such as proxies for the API servers',
       type: 'array',
       items: { type: 'string', minLength: 1 },
       default: ['nginx-proxy', 'haproxy', 'kube-vip', 'keepalived'],
     },
-    maxRestarts: { description: 'Restarts that are normal', type: 'integer', minimum: 0, default: 3 },
-    window: { description: 'How lately the last one counts', type: 'string', format: 'duration', default: '1h' },
+    maxRestarts: { description: 'Highest normal restart count', type: 'integer', minimum: 0, default: 3 },
+    window: { description: 'An older restart does not count', type: 'string', format: 'duration', default: '1h' },
   },
   messages: {
     notReady: 'is not Ready: {problem}',
     noneReady: {
       escalates: 'notReady',
-      text: 'is not Ready, and no other {component} is: {problem}',
+      text: 'is not Ready, and no other {component} is Ready: {problem}',
       severity: 'critical',
     },
     restarts: {
-      text: 'container {container} has restarted {times}; it last ended at {endedAt} with exit code {exitCode}',
+      text: 'container {container} has restarted {times}; it last terminated at {endedAt} with exit code {exitCode}',
       severity: 'medium',
     },
   },
-  repair: 'Correct what the log names. The manifest is /etc/kubernetes/manifests/{component}.yaml on Node {node}.',
+  repair: 'Fix the error in the log. The manifest is /etc/kubernetes/manifests/{component}.yaml on Node {node}.',
   causedBy: {
     'control-plane/flag-file-not-mounted': 'same-pod',
     'control-plane/component-error-logs': 'same-pod',
@@ -62,9 +62,9 @@ export default defineCheck({
   },
 
   examine(pod, { cannotTell, derive, get, list, older, options, report, skip }) {
-    const isLately = (time: string): boolean => !older(time, options.window);
+    const isRecent = (time: string): boolean => !older(time, options.window);
     const component = componentIn(pod, options.extraComponents);
-    if (!component) return skip('is no Pod of the control plane that this check is about');
+    if (!component) return skip('is not a control plane Pod that this check examines');
     // The kubelet restarts a failed static Pod. Any other finished Pod is only a record, and a new Pod replaces it.
     if (isFinished(pod) && componentOf(pod) === undefined) return skip('is finished');
     const { nodeName: node = '(none)' } = pod.spec ?? {};
@@ -75,8 +75,8 @@ export default defineCheck({
       const data = { component, problem, node };
       return report('notReady', data, { since, related, hasHealthyPeer: () => isOneReady });
     }
-    for (const { container, times, last } of frequentRestarts(pod, options.maxRestarts, isLately)) {
-      if (!last) return cannotTell('when a container that has restarted often last ended is not recorded');
+    for (const { container, times, last } of frequentRestarts(pod, options.maxRestarts, isRecent)) {
+      if (!last) return cannotTell('a container has restarted often, but its last termination is not reported');
       // Each crash resets `since`, so a grace would never end.
       const { related } = peersOf(pod, options.extraComponents, { derive, list });
       const at = { key: container, since: last.endedAt, recurs: true, grace: 0, related } as const;
@@ -85,8 +85,8 @@ export default defineCheck({
     }
     if (containersWithoutState(pod).length > 0) return cannotTell('the state of a container is not reported');
     const found = get(Node, { name: node });
-    const heard = found && condition(found, 'Ready')?.status;
-    if (heard !== 'True' && heard !== 'False') cannotTell('its Node does not report, so that its state is of the past');
+    const ready = found && condition(found, 'Ready')?.status;
+    if (ready !== 'True' && ready !== 'False') cannotTell('its Node does not report, so its status may be outdated');
   },
 
   *evidence(pod, { read }) {

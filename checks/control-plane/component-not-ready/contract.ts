@@ -17,7 +17,11 @@ export default defineContract(check, {
       {
         on,
         message: 'noneReady',
-        text: 'is not Ready, and no other kube-scheduler is: container kube-scheduler is in CrashLoopBackOff after 9 restarts',
+        text: 'is not Ready, and no other kube-scheduler is Ready: container kube-scheduler is in CrashLoopBackOff after 9 restarts',
+        evidence: [
+          'on Node cp-1',
+          'log of kube-scheduler: 2026-01-01T11:58:00Z E0101 11:58:00.100000 1 run.go:72] "command failed" err="stat /etc/kubernetes/nope.conf: no such file or directory"',
+        ],
       },
     ],
     'fail-one-of-two': [
@@ -36,18 +40,18 @@ export default defineContract(check, {
       {
         on: 'Pod kube-system/kube-apiserver-cp-1',
         message: 'noneReady',
-        text: 'is not Ready, and no other kube-apiserver is: container kube-apiserver is running but not ready',
+        text: 'is not Ready, and no other kube-apiserver is Ready: container kube-apiserver is running but not ready',
       },
     ],
     'fail-failed': [
       {
         on,
         message: 'noneReady',
-        text: 'is not Ready, and no other kube-scheduler is: container kube-scheduler terminated with exit code 137',
+        text: 'is not Ready, and no other kube-scheduler is Ready: container kube-scheduler terminated with exit code 137',
       },
     ],
     'fail-never-started': [
-      { on, message: 'noneReady', text: 'is not Ready, and no other kube-scheduler is: it is Pending' },
+      { on, message: 'noneReady', text: 'is not Ready, and no other kube-scheduler is Ready: it is Pending' },
     ],
     'fail-known-by-its-name': [{ on, message: 'noneReady' }],
     'fail-proxy-of-a-worker': [{ on: 'Pod kube-system/nginx-proxy-worker-1', message: 'noneReady' }],
@@ -55,7 +59,7 @@ export default defineContract(check, {
       {
         on,
         message: 'restarts',
-        text: 'container kube-scheduler has restarted 6 times; it last ended at 2026-01-01T11:30:00Z with exit code 1',
+        text: 'container kube-scheduler has restarted 6 times; it last terminated at 2026-01-01T11:30:00Z with exit code 1',
       },
     ],
     'fail-restarts-twice-allowed-one': [{ on, message: 'restarts' }],
@@ -83,8 +87,7 @@ export default defineContract(check, {
     'pass-restarted-more-than-a-longer-window': { window: '30m' },
   },
   healthyWithout: {
-    'Pod metadata.annotations': 'a Pod that mirrors nothing is no static Pod, whatever its name',
-    'Pod metadata.annotations.kubernetes.io/config.mirror':
-      'a Pod that mirrors nothing is no static Pod, whatever its name',
+    'Pod metadata.annotations': 'a Pod without the mirror annotation is not a static Pod',
+    'Pod metadata.annotations.kubernetes.io/config.mirror': 'a Pod without the mirror annotation is not a static Pod',
   },
 });

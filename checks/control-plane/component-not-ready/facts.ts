@@ -18,7 +18,7 @@ export function componentIn(pod: Pod, prefixes: readonly string[]): string | und
 }
 
 /** A finding names at most this many other Pods of the component. */
-const most = 20;
+const maxPeers = 20;
 
 /**
  * Is another Pod of the component Ready? `related` has the Pods of the component and of etcd, with their Nodes. Call
@@ -36,6 +36,6 @@ export function peersOf(
   const members = derive(staticComponents).get('etcd') ?? [];
   return {
     isOneReady: peers.some(peer => !isBeingDeleted(peer) && isReady(peer)),
-    related: withNodes([pod, ...peers.slice(0, most), ...members]),
+    related: withNodes([pod, ...peers.slice(0, maxPeers), ...members]),
   };
 }

@@ -6,7 +6,7 @@ const on = 'Node cp-1';
 export default defineContract(check, {
   pass: ['pass-active'],
   fail: {
-    'fail-failed': [{ on, message: 'notActive' }],
+    'fail-failed': [{ on, message: 'notActive', text: 'has systemd unit kube-apiserver in state failed (exit-code)' }],
   },
   notApplicable: ['na-static-pods', 'na-worker', 'na-no-machine'],
   inconclusive: ['inconclusive-no-machine', 'inconclusive-not-recorded', 'inconclusive-no-units'],

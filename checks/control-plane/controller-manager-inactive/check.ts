@@ -32,8 +32,8 @@ export default defineCheck({
   messages: {
     stale: 'was last renewed at {renewed}, by {holder}',
     neverRenewed: 'has no renewTime',
-    noHolder: 'is held by no kube-controller-manager',
-    notHandled: 'does not exist, and no controller manager has looked at {objects} since {since}',
+    noHolder: 'has no holderIdentity, so no kube-controller-manager is the leader',
+    notHandled: 'does not exist, and no kube-controller-manager has reconciled {objects} since {since}',
   },
   repair:
     'kubectl logs -n kube-system -l component=kube-controller-manager --tail=20  # if there is no Pod, restore its manifest',
@@ -64,14 +64,14 @@ export default defineCheck({
         },
       });
     if (deployments.length === 0)
-      cannotTell('there is no Lease (leader election may be off), and no Deployment that tells');
+      cannotTell('there is no Lease (leader election may be off), and no Deployment shows whether controllers run');
   },
 
   evidence: (lease, { derive, list }) => [
     `the holder has changed ${plural(lease.spec?.leaseTransitions ?? 0, 'time')}`,
     ...(derive(staticComponents).get(own.name) ?? []).map(formatReadiness),
     ...unhandledObjects(list(Deployment), list(Namespace), list(ServiceAccount)).refs.map(
-      ref => `${formatRef(ref)} waits for it`,
+      ref => `${formatRef(ref)} is not reconciled`,
     ),
   ],
 });

@@ -13,23 +13,34 @@ export default defineContract(check, {
   ],
   fail: {
     'fail-not-renewed': [
-      { on, message: 'stale', text: 'was last renewed at 2026-01-01T11:50:00.000000Z, by cp-1_6f1c' },
+      {
+        on,
+        message: 'stale',
+        text: 'was last renewed at 2026-01-01T11:50:00.000000Z, by cp-1_6f1c',
+        evidence: [
+          'the holder has changed 2 times',
+          'Pod kube-system/kube-controller-manager-cp-1 is Running, Ready False',
+          'Deployment shop/web is not reconciled',
+        ],
+      },
     ],
     'fail-lease-alone': [{ on, message: 'stale' }],
-    'fail-no-holder': [{ on, message: 'noHolder' }],
-    'fail-never-renewed': [{ on, message: 'neverRenewed' }],
+    'fail-no-holder': [
+      { on, message: 'noHolder', text: 'has no holderIdentity, so no kube-controller-manager is the leader' },
+    ],
+    'fail-never-renewed': [{ on, message: 'neverRenewed', text: 'has no renewTime' }],
     'fail-deployment-not-observed': [
       {
         on,
         message: 'notHandled',
-        text: 'does not exist, and no controller manager has looked at 2 Deployments since 2026-01-01T11:00:00Z',
+        text: 'does not exist, and no kube-controller-manager has reconciled 2 Deployments since 2026-01-01T11:00:00Z',
       },
     ],
     'fail-namespace-without-account': [
       {
         on,
         message: 'notHandled',
-        text: 'does not exist, and no controller manager has looked at 1 Namespace since 2026-01-01T09:00:00Z',
+        text: 'does not exist, and no kube-controller-manager has reconciled 1 Namespace since 2026-01-01T09:00:00Z',
       },
     ],
     'fail-lease-in-other-namespace': [{ on, message: 'notHandled' }],

@@ -4,7 +4,7 @@ import { filesInFlags } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'No control plane component fails to start for want of a file that its Pod does not mount',
+  title: 'No control plane component fails to start because a file is not mounted',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/setup/best-practices/certificates/#certificate-paths',
@@ -12,14 +12,14 @@ export default defineCheck({
   ignores: ['being-deleted'],
   messages: {
     notMounted: {
-      text: 'is not Ready, and does not mount what its flags name: {flags}',
+      text: 'is not Ready, and does not mount the files in these flags: {flags}',
       repair: 'Correct the path or add a hostPath volume in /etc/kubernetes/manifests/{component}.yaml.',
     },
   },
 
   examine(pod, { cannotTell, report, skip }) {
     const component = componentOf(pod);
-    if (!component) return skip('is no component of the control plane');
+    if (!component) return skip('is not a control plane component');
     // A component reads its files at its start. If it is Ready, the files are in its image.
     if (isReady(pod)) return;
     const { containers = [], volumes = [] } = pod.spec ?? {};

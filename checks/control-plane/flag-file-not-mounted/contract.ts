@@ -10,7 +10,8 @@ export default defineContract(check, {
       {
         on,
         message: 'notMounted',
-        text: 'is not Ready, and does not mount what its flags name: --client-ca-file=/etc/kubernetes/pkii/ca.crt',
+        text: 'is not Ready, and does not mount the files in these flags: --client-ca-file=/etc/kubernetes/pkii/ca.crt',
+        evidence: ['mounts /etc/kubernetes/pki', 'mounts /etc/kubernetes/controller-manager.conf'],
       },
     ],
     'fail-two-words': [{ on, message: 'notMounted' }],
@@ -19,8 +20,8 @@ export default defineContract(check, {
   notApplicable: ['na-no-static-pod', 'na-being-deleted'],
   inconclusive: ['inconclusive-no-command'],
   healthyWithout: {
-    'Pod metadata.annotations.**': 'the annotation says that a Pod is static',
-    'Pod metadata.annotations': 'the annotation says that a Pod is static',
+    'Pod metadata.annotations.**': 'only the mirror annotation marks a static Pod',
+    'Pod metadata.annotations': 'only the mirror annotation marks a static Pod',
     'Pod spec.containers[].command[]': 'without the flag, the component needs no file',
   },
 });

@@ -22,11 +22,11 @@ export default defineCheck({
   reads: [EndpointSlice, Pod],
   grace: '1m',
   messages: {
-    none: { text: 'has no endpoint, so no Pod finds the API server', severity: 'critical' },
-    stale: 'leads to {address}, where no API server runs',
-    notReady: 'leads to {address}, where the API server is not Ready',
+    none: { text: 'has no ready endpoint, so Pods cannot reach the API server', severity: 'critical' },
+    stale: 'routes to {address}, where no API server runs',
+    notReady: 'routes to {address}, where the API server is not Ready',
     left: {
-      text: 'does not lead to {address}, where a Ready API server runs',
+      text: 'does not route to {address}, where a Ready API server runs',
       severity: 'medium',
     },
   },
@@ -49,9 +49,9 @@ export default defineCheck({
     if (servers.length === 0) return skip('no API server runs as a static Pod');
     const addresses = servers.map(advertisedAddress);
     if (addresses.includes('unknown')) return cannotTell('the flags of an API server are not known');
-    if (addresses.includes(undefined)) return skip('the flags of an API server do not say its address');
+    if (addresses.includes(undefined)) return skip('the flags of an API server do not name its IP address');
     if (servers.some(server => !condition(server, 'Ready')?.status))
-      return cannotTell('an API server does not say whether it is Ready');
+      return cannotTell('an API server has no Ready condition');
     for (const address of published) {
       const here = servers.filter((_, i) => addresses[i] === address);
       const data = { address: excerpt(address) };

@@ -2,8 +2,8 @@ import type { Pod } from 'kubefault/resources';
 import { flagValue, isIpAddress } from 'kubefault/sdk';
 
 /**
- * The address that an API server gives to other members of the cluster. Undefined: no flag names the address, or
- * only a variable such as `$(POD_IP)`. 'unknown': the command line is unknown.
+ * The IP address that an API server advertises. Undefined: the flag is missing, or its value is
+ * an environment variable such as `$(POD_IP)`. 'unknown': the command line is unknown.
  */
 export function advertisedAddress({ spec }: Pod): string | undefined {
   const containers = spec?.containers ?? [];

@@ -8,7 +8,7 @@ const names = ['kube-scheduler', 'kube-controller-manager', 'cloud-controller-ma
 
 export default defineCheck({
   version: 1,
-  title: 'Every component of the control plane keeps its leader',
+  title: 'No control plane component changes its leader often',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/architecture/leases/#leader-election',
@@ -16,12 +16,12 @@ export default defineCheck({
   documents: [EarlierLease],
   enriches: [Pod, EventsOf],
   options: {
-    maxTransitions: { description: 'Changes in the window that are normal', type: 'integer', minimum: 1, default: 3 },
-    window: { description: 'What they are counted in, on average', type: 'string', format: 'duration', default: '1h' },
+    maxTransitions: { description: 'Normal leader changes per window', type: 'integer', minimum: 1, default: 3 },
+    window: { description: 'Period for counting leader changes', type: 'string', format: 'duration', default: '1h' },
   },
-  messages: { flapping: 'has changed hands {times} since {from}; up to {allowed} in {window} are normal' },
+  messages: { flapping: 'has changed its leader {times} since {from}; up to {allowed} in {window} are normal' },
   repair:
-    'kubectl logs -n kube-system -l component={object.name} --previous --ignore-errors  # says why it lost its Lease',
+    'kubectl logs -n kube-system -l component={object.name} --previous --ignore-errors  # shows why the Lease was lost',
   causedBy: {
     'etcd/slow-disk': 'related',
     'etcd/leader-changes-frequent': 'cluster-wide',
@@ -30,18 +30,18 @@ export default defineCheck({
 
   examine(lease, { cannotTell, older, options, read, report, skip }) {
     const { name, namespace = '' } = lease.metadata;
-    if (namespace !== 'kube-system' || !names.includes(name)) return skip('is no lock of the control plane');
+    if (namespace !== 'kube-system' || !names.includes(name)) return skip('is not a control plane Lease');
     const { maxTransitions: allowed, window } = options;
     const { acquireTime: since, leaseTransitions = 0 } = lease.spec ?? {};
-    // If the Lease has changed hands only a few times ever, or not recently, no comparison is needed.
+    // If the leader has changed only a few times ever, or not recently, no comparison is needed.
     if (leaseTransitions <= allowed || (since && older(since, window))) return;
     const { count, from, unbroken } = growthOf(lease, read(EarlierLease, { namespace, name }));
     if (count <= allowed && !unbroken.some(time => older(time, window)))
-      return cannotTell('the earlier recording is younger than the window, and what came before it is not known');
+      return cannotTell('the earlier recording is within the window, so older leader changes are not known');
     if (count <= allowed) return;
     // If the count covers more than one window, the average per window must exceed the allowed number.
     if (older(from, (window * count) / allowed))
-      return cannotTell('has changed hands more often than is normal, but not all of it need be within the window');
+      return cannotTell('has changed its leader often, but some changes may be older than the window');
     const components = { matchExpressions: [{ key: 'component', operator: 'In', values: [name, 'etcd'] }] };
     const data = { times: plural(count, 'time'), from, allowed, window: formatDuration(window) };
     report('flapping', data, { since, related: ({ list }) => withNodes(list(Pod, { namespace, labels: components })) });

@@ -17,7 +17,11 @@ export default defineContract(check, {
       {
         on,
         message: 'flapping',
-        text: 'has changed hands 7 times since 2026-01-01T11:20:00Z; up to 3 in 1h are normal',
+        text: 'has changed its leader 7 times since 2026-01-01T11:20:00Z; up to 3 in 1h are normal',
+        evidence: [
+          'now held by cp-1_6f1c since 2026-01-01T11:50:00.000000Z, transitions 57; at 2026-01-01T11:20:04Z held by cp-2_91aa since 2025-12-24T09:00:00.000000Z, transitions 50',
+          '2026-01-01T11:50:00Z cp-1_6f1c became leader',
+        ],
       },
     ],
     'fail-lock-of-controller-manager': [{ on: 'Lease kube-system/kube-controller-manager', message: 'flapping' }],
@@ -26,21 +30,21 @@ export default defineContract(check, {
       {
         on,
         message: 'flapping',
-        text: 'has changed hands 100 times since 2025-12-31T12:00:00Z; up to 3 in 1h are normal',
+        text: 'has changed its leader 100 times since 2025-12-31T12:00:00Z; up to 3 in 1h are normal',
       },
     ],
     'fail-made-anew': [
       {
         on,
         message: 'flapping',
-        text: 'has changed hands 5 times since 2026-01-01T11:30:00Z; up to 3 in 1h are normal',
+        text: 'has changed its leader 5 times since 2026-01-01T11:30:00Z; up to 3 in 1h are normal',
       },
     ],
     'fail-made-anew-and-counted-on': [
       {
         on,
         message: 'flapping',
-        text: 'has changed hands 55 times since 2026-01-01T02:00:00Z; up to 3 in 1h are normal',
+        text: 'has changed its leader 55 times since 2026-01-01T02:00:00Z; up to 3 in 1h are normal',
       },
     ],
     'fail-did-not-exist': [{ on, message: 'flapping' }],
@@ -56,6 +60,6 @@ export default defineContract(check, {
   ],
   options: { 'pass-more-are-allowed': { maxTransitions: 7 } },
   healthyWithout: {
-    'Lease spec.leaseTransitions': 'a counter that is not set is 0: the lock has never changed hands',
+    'Lease spec.leaseTransitions': 'a counter that is not set is 0: the leader has never changed',
   },
 });

@@ -2,10 +2,10 @@ import type { Earlier } from 'kubefault/documents';
 import type { Lease } from 'kubefault/resources';
 import { excerpt } from 'kubefault/sdk';
 
-/** Describes the holder of a Lease: `held by cp-1_6f1c since 2026-01-01T11:50:00Z, counter 57`. */
+/** Describes the holder of a Lease: `held by cp-1_6f1c since 2026-01-01T11:50:00Z, transitions 57`. */
 export function describeLead({ spec }: Lease): string {
   const { holderIdentity, acquireTime = 'an unknown time', leaseTransitions = 0 } = spec ?? {};
-  return `held by ${excerpt(holderIdentity || '(nobody)', 100)} since ${acquireTime}, counter ${leaseTransitions}`;
+  return `held by ${excerpt(holderIdentity || '(nobody)', 100)} since ${acquireTime}, transitions ${leaseTransitions}`;
 }
 
 /** How often the holder of a Lease changed, and since when the changes were counted. */

@@ -3,7 +3,7 @@ import { defineCheck, excerpt, toRef } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every namespace that is being deleted is gone within minutes',
+  title: 'No Namespace is stuck in Terminating',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/namespaces/#deleting-a-namespace',
@@ -12,21 +12,21 @@ export default defineCheck({
   grace: '10m',
   messages: {
     notEmpty: {
-      text: 'is being deleted since {time}, and still has objects: {problem}',
+      text: 'is stuck in Terminating since {time}, and still has objects: {problem}',
       repair:
         'kubectl get {resources} -n {object.name} -o yaml  # start the controllers that remove the finalizers of these objects',
     },
     notEmptied: {
-      text: 'is being deleted since {time}, and its objects cannot be deleted: {problem}',
-      repair: 'kubectl get apiservices  # repair or delete what the message names; the deletion then goes on',
+      text: 'is stuck in Terminating since {time}, and its objects cannot be deleted: {problem}',
+      repair: 'kubectl get apiservices  # repair or delete the API in the message; the deletion then continues',
     },
     notFinalized: {
-      text: 'is being deleted since {time}, and is held by {problem}',
+      text: 'is stuck in Terminating since {time}, blocked by {problem}',
       repair: 'Start the controller that removes {problem} from the namespace.',
     },
     notSeen: {
-      text: 'is being deleted since {time}, and no controller has looked for its objects',
-      repair: 'kubectl get pods -n kube-system -l component=kube-controller-manager  # it deletes the objects',
+      text: 'is stuck in Terminating since {time}, and the namespace controller has not processed it',
+      repair: 'kubectl get pods -n kube-system -l component=kube-controller-manager  # runs the namespace controller',
     },
   },
   causedBy: {
@@ -42,7 +42,7 @@ export default defineCheck({
     if (conditions.length === 0) return report('notSeen', { time }, { since: time });
 
     const at = { since: time, notCausedBy: ['control-plane/controller-manager-inactive'] };
-    // Conditions with status False say that a step succeeded.
+    // Conditions with status False mean that a step succeeded.
     const open = conditions.filter(({ status }) => status !== 'False');
     const problem = excerpt(open.map(({ message, type }) => message || type).join('; '), 300);
     const remaining = open.find(({ type }) => type === 'NamespaceContentRemaining')?.message ?? '';

@@ -10,19 +10,31 @@ export default defineContract(check, {
       {
         on,
         message: 'notEmpty',
-        text: 'is being deleted since 2026-01-01T11:40:00Z, and still has objects: Some resources are remaining: configmaps. has 1 resource instances, widgets.example.com has 2 resource instances; Some content in the namespace has finalizers remaining: example.com/hold in 3 resource instances',
+        text: 'is stuck in Terminating since 2026-01-01T11:40:00Z, and still has objects: Some resources are remaining: configmaps. has 1 resource instances, widgets.example.com has 2 resource instances; Some content in the namespace has finalizers remaining: example.com/hold in 3 resource instances',
       },
     ],
     'fail-pods-remain': [{ on, message: 'notEmpty' }],
-    'fail-api-unavailable': [{ on, message: 'notEmptied' }],
+    'fail-api-unavailable': [
+      {
+        on,
+        message: 'notEmptied',
+        text: 'is stuck in Terminating since 2026-01-01T11:40:00Z, and its objects cannot be deleted: Discovery failed for some groups, 1 failing: unable to retrieve the complete list of server APIs: metrics.k8s.io/v1beta1: stale GroupVersion discovery: metrics.k8s.io/v1beta1',
+      },
+    ],
     'fail-held-itself': [
       {
         on,
         message: 'notFinalized',
-        text: 'is being deleted since 2026-01-01T11:40:00Z, and is held by controller.cattle.io/namespace-auth',
+        text: 'is stuck in Terminating since 2026-01-01T11:40:00Z, blocked by controller.cattle.io/namespace-auth',
       },
     ],
-    'fail-not-seen': [{ on, message: 'notSeen' }],
+    'fail-not-seen': [
+      {
+        on,
+        message: 'notSeen',
+        text: 'is stuck in Terminating since 2026-01-01T11:40:00Z, and the namespace controller has not processed it',
+      },
+    ],
   },
   inconclusive: ['inconclusive-deleted-just-now'],
   healthyWithout: { 'Namespace metadata.deletionTimestamp': 'a namespace that is not being deleted may stay' },

@@ -4,7 +4,7 @@ import { addressesOf, differences } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'Every component of the control plane has the same files, ports and addresses as its peers',
+  title: 'Every control plane component has the same file, port and address flags as its peers',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/control-plane-flags/',
@@ -13,26 +13,26 @@ export default defineCheck({
   // A change reaches one Node after the other.
   grace: '10m',
   messages: {
-    differs: 'sets --{flag} to {value}, and all {count} others set {expected}',
-    missing: 'does not set --{flag}, and all {count} others set {expected}',
-    added: 'sets --{flag} to {value}, and none of the {count} others sets this flag',
+    differs: 'sets --{flag} to {value}, but all {count} peers set {expected}',
+    missing: 'does not set --{flag}, but all {count} peers set {expected}',
+    added: 'sets --{flag} to {value}, but none of its {count} peers sets this flag',
   },
   causedBy: { 'etcd/endpoint-flags-inconsistent': 'same-object', 'etcd/tls-misconfigured': 'same-object' },
   repair: 'Compare /etc/kubernetes/manifests/{component}.yaml on Node {node} with the same file on another Node.',
 
   examine(pod, { cannotTell, derive, report, skip }) {
     const component = componentOf(pod);
-    if (!component) return skip('is no component of the control plane');
+    if (!component) return skip('is not a control plane component');
     // kOps runs a second etcd cluster for Events. Its Pods have another value of the label `k8s-app`.
     const peers = (derive(staticComponents).get(component) ?? []).filter(
       ({ metadata }) =>
         metadata.name !== pod.metadata.name && metadata.labels?.['k8s-app'] === pod.metadata.labels?.['k8s-app'],
     );
-    if (peers.length < 2) return skip('has fewer than two peers, so no majority shows which one is right');
+    if (peers.length < 2) return skip('has fewer than two peers, so no majority shows the right value');
     if ([pod, ...peers].some(member => !flagsOf(member))) return cannotTell('a command line is not known');
-    if ([pod, ...peers].some(member => addressesOf(member).length === 0)) return cannotTell('an address is not known');
+    if ([pod, ...peers].some(member => addressesOf(member).length === 0)) return cannotTell('a Pod IP is not known');
     const { nodeName: node = '(none)' } = pod.spec ?? {};
-    // The manifest of a Pod that is new has just changed.
+    // A new mirror Pod means that its manifest has just changed.
     const since = later(...[pod, ...peers].map(({ metadata }) => metadata.creationTimestamp));
     for (const { flag, own, others } of differences(pod, peers)) {
       const at = { key: flag, since, related: peers.map(toRef) };

@@ -10,42 +10,34 @@ export default defineContract(check, {
       {
         on,
         message: 'differs',
-        text: 'sets --client-ca-file to /etc/kubernetes/old/ca.crt, and all 2 others set /etc/kubernetes/pki/ca.crt',
+        text: 'sets --client-ca-file to /etc/kubernetes/old/ca.crt, but all 2 peers set /etc/kubernetes/pki/ca.crt',
       },
     ],
     'fail-other-port': [
       {
         on: 'Pod kube-system/etcd-cp-3',
         message: 'differs',
-        text: 'sets --listen-client-urls to https://127.0.0.1:4001,https://OWN-ADDRESS:4001, and all 2 others set https://127.0.0.1:2379,https://OWN-ADDRESS:2379',
+        text: 'sets --listen-client-urls to https://127.0.0.1:4001,https://OWN-ADDRESS:4001, but all 2 peers set https://127.0.0.1:2379,https://OWN-ADDRESS:2379',
       },
     ],
     'fail-other-address': [
-      {
-        on,
-        message: 'differs',
-        text: 'sets --advertise-address to 10.0.0.9, and all 2 others set OWN-ADDRESS',
-      },
+      { on, message: 'differs', text: 'sets --advertise-address to 10.0.0.9, but all 2 peers set OWN-ADDRESS' },
     ],
     'fail-flag-missing': [
-      {
-        on,
-        message: 'missing',
-        text: 'does not set --client-ca-file, and all 2 others set /etc/kubernetes/pki/ca.crt',
-      },
+      { on, message: 'missing', text: 'does not set --client-ca-file, but all 2 peers set /etc/kubernetes/pki/ca.crt' },
     ],
     'fail-flag-added': [
       {
         on,
         message: 'added',
-        text: 'sets --audit-policy-file to /etc/kubernetes/audit.yaml, and none of the 2 others sets this flag',
+        text: 'sets --audit-policy-file to /etc/kubernetes/audit.yaml, but none of its 2 peers sets this flag',
       },
     ],
   },
   notApplicable: ['na-two-members', 'na-no-static-pod'],
   inconclusive: ['inconclusive-no-command-line', 'inconclusive-no-address', 'inconclusive-just-changed'],
   healthyWithout: {
-    'Pod metadata.annotations.**': 'the annotation says that a Pod is static',
-    'Pod spec.containers[].command[]': 'if the others do not agree, no majority shows which one is right',
+    'Pod metadata.annotations.**': 'only the mirror annotation marks a static Pod',
+    'Pod spec.containers[].command[]': 'if the peers do not agree, no majority shows the right value',
   },
 });

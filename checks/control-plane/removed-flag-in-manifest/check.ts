@@ -7,7 +7,7 @@ const released = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']
 
 export default defineCheck({
   version: 2,
-  title: 'No component of the control plane is given a flag, feature gate or admission plugin that is known to be gone',
+  title: 'No control plane component sets a removed flag, feature gate or admission plugin',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates-removed/',
@@ -23,20 +23,20 @@ export default defineCheck({
     },
   },
   messages: {
-    gone: 'sets {setting}, which {component} {version} does not have any more',
-    willBeGone: 'sets {setting}, which {component} will not have any more in {version}',
+    gone: 'sets {setting}, which {component} {version} no longer supports',
+    willBeGone: 'sets {setting}, which {component} will no longer support in {version}',
   },
   repair: 'Remove {name} from /etc/kubernetes/manifests/{component}.yaml and from ConfigMap kubeadm-config.',
 
   examine(pod, { cannotTell, options, report, settings, skip }) {
     const component = componentOf(pod);
-    if (!component || !released.includes(component)) return skip('is no component that Kubernetes releases');
+    if (!component || !released.includes(component)) return skip('is not a static Pod of a Kubernetes component');
     const { container, removed } = settingsOfComponent(component, pod, options.table) ?? {};
     if (!container || !removed) return cannotTell('its command line is not known');
     const current = minorVersion(container.image);
     const target = minorVersion(settings.targetVersion);
     if (removed.length > 0 && current === undefined && target === undefined)
-      return cannotTell('the tag of its image says no version, and no targetVersion is configured');
+      return cannotTell('its image tag has no version, and no targetVersion is configured');
     for (const { kind, name, since } of removed) {
       const [setting, key] = [`${nouns[kind]}${excerpt(name, 80)}`, `${kind} ${name}`];
       const data = { setting, component, name: `${kind === 'flag' ? '--' : ''}${excerpt(name, 80)}` };
@@ -50,8 +50,6 @@ export default defineCheck({
     const config = get(ConfigMap, { namespace: 'kube-system', name: 'kubeadm-config' })?.data?.['ClusterConfiguration'];
     const words = new Set(String(config ?? '').split(/[^\w-]+/));
     const again = settingsOfComponent(componentOf(pod) ?? '', pod)?.removed.filter(({ name }) => words.has(name)) ?? [];
-    return again.map(
-      ({ kind, name }) => `kubeadm-config names ${nouns[kind]}${name} too: an upgrade would write it again`,
-    );
+    return again.map(({ kind, name }) => `kubeadm-config names ${nouns[kind]}${name} too: an upgrade would restore it`);
   },
 });

@@ -23,12 +23,13 @@ export default defineContract(check, {
       {
         on: manager,
         ...gone,
-        text: 'sets flag --pod-eviction-timeout, which kube-controller-manager v1.34 does not have any more',
+        text: 'sets flag --pod-eviction-timeout, which kube-controller-manager v1.34 no longer supports',
+        evidence: ['kubeadm-config names flag --pod-eviction-timeout too: an upgrade would restore it'],
       },
     ],
     'fail-flag-alone': [{ on: manager, ...gone }],
     'fail-underscores-in-a-script': [
-      { on: server, ...gone, text: 'sets flag --insecure-port, which kube-apiserver v1.34 does not have any more' },
+      { on: server, ...gone, text: 'sets flag --insecure-port, which kube-apiserver v1.34 no longer supports' },
     ],
     'fail-log-flags': [
       { on: 'Pod kube-system/kube-scheduler-cp-1', ...gone },
@@ -38,7 +39,7 @@ export default defineContract(check, {
       {
         on: server,
         ...gone,
-        text: 'sets feature gate EphemeralContainers, which kube-apiserver v1.34 does not have any more',
+        text: 'sets feature gate EphemeralContainers, which kube-apiserver v1.34 no longer supports',
       },
     ],
     'fail-feature-gate-gone-since-1-29': [{ on: server, ...gone }],
@@ -47,7 +48,7 @@ export default defineContract(check, {
       {
         on: server,
         ...gone,
-        text: 'sets admission plugin PodSecurityPolicy, which kube-apiserver v1.34 does not have any more',
+        text: 'sets admission plugin PodSecurityPolicy, which kube-apiserver v1.34 no longer supports',
       },
     ],
     'fail-plugin-disabled': [{ on: server, ...gone }],
@@ -55,7 +56,7 @@ export default defineContract(check, {
       {
         on: server,
         message: 'willBeGone',
-        text: 'sets flag --cloud-provider, which kube-apiserver will not have any more in v1.33',
+        text: 'sets flag --cloud-provider, which kube-apiserver will no longer support in v1.33',
       },
     ],
     'fail-target-and-no-tag': [{ on: manager, message: 'willBeGone' }],
@@ -73,9 +74,8 @@ export default defineContract(check, {
     'pass-upgrade-before-the-removal': { targetVersion: 'v1.32.0' },
   },
   healthyWithout: {
-    'Pod metadata.annotations': 'a Pod that mirrors nothing is no static Pod, whatever its name',
-    'Pod metadata.annotations.kubernetes.io/config.mirror':
-      'a Pod that mirrors nothing is no static Pod, whatever its name',
+    'Pod metadata.annotations': 'a Pod without the mirror annotation is not a static Pod',
+    'Pod metadata.annotations.kubernetes.io/config.mirror': 'a Pod without the mirror annotation is not a static Pod',
     'Pod spec.containers[].command[]': 'without the flag nothing is wrong',
     'Pod spec.containers[].args[]': 'without the flag nothing is wrong',
   },

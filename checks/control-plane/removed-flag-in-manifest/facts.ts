@@ -61,8 +61,8 @@ const removedSettings: readonly RemovedSetting[] = components.flatMap(component 
 const pluginFlags = new Set(['enable-admission-plugins', 'disable-admission-plugins', 'admission-control']);
 
 /**
- * Finds the flags on a command line, and the feature gates and admission plugins in their values. Words before the component belong to another
- * program, such as `/go-runner --log-file=x /usr/local/bin/kube-apiserver`.
+ * Finds the flags on a command line, and the feature gates and admission plugins in their values. Words before the
+ * component belong to another program, such as `/go-runner --log-file=x /usr/local/bin/kube-apiserver`.
  */
 function settingsOf(component: string, { command = [], args = [] }: Container): readonly Setting[] {
   const line = [...command, ...args].flatMap(text => text.split(/\s+/)).map(word => word.replaceAll(/["']/g, ''));

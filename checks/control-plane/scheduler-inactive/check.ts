@@ -27,8 +27,8 @@ export default defineCheck({
   messages: {
     stale: 'was last renewed at {renewed}, by {holder}',
     neverRenewed: 'has no renewTime',
-    noHolder: 'is held by no kube-scheduler',
-    notConsidered: 'does not exist, and no scheduler has looked at {pods}, the oldest of them created at {created}',
+    noHolder: 'has no holderIdentity, so no kube-scheduler is the leader',
+    notConsidered: 'does not exist, and no scheduler has tried to schedule {pods}, Pending since {created}',
   },
   repair:
     'kubectl logs -n kube-system -l component=kube-scheduler --tail=20  # if there is no Pod, restore its manifest',
@@ -51,7 +51,7 @@ export default defineCheck({
     const { all, ignored, created } = waitingPods(list(Pod));
     // If a cluster has only one control plane Node, its installer may switch off leader election.
     if (all.length === 0 && !schedulers().some(electsLeader) && list(Pod).some(wasScheduled))
-      return skip('no Lease tells of a leader, and no Pod waits for a Node');
+      return skip('there is no Lease, and no Pod waits for a Node');
     if (all.length === 0)
       return cannotTell('there is no Lease (leader election may be off), and no Pod waits for a Node');
     if (ignored.length === 0) return;

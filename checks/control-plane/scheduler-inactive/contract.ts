@@ -14,16 +14,27 @@ export default defineContract(check, {
   ],
   fail: {
     'fail-not-renewed': [
-      { on: lease, message: 'stale', text: 'was last renewed at 2026-01-01T11:50:00.000000Z, by cp-1_6f1c' },
+      {
+        on: lease,
+        message: 'stale',
+        text: 'was last renewed at 2026-01-01T11:50:00.000000Z, by cp-1_6f1c',
+        evidence: [
+          'the holder has changed 3 times',
+          'Pod kube-system/kube-scheduler-cp-1 is Running, Ready False',
+          '0 Pods without a Node',
+        ],
+      },
     ],
     'fail-lease-alone': [{ on: lease, message: 'stale' }],
-    'fail-no-holder': [{ on: lease, message: 'noHolder' }],
-    'fail-never-renewed': [{ on: lease, message: 'neverRenewed' }],
+    'fail-no-holder': [
+      { on: lease, message: 'noHolder', text: 'has no holderIdentity, so no kube-scheduler is the leader' },
+    ],
+    'fail-never-renewed': [{ on: lease, message: 'neverRenewed', text: 'has no renewTime' }],
     'fail-pod-never-considered': [
       {
         on: lease,
         message: 'notConsidered',
-        text: 'does not exist, and no scheduler has looked at 2 Pods, the oldest of them created at 2026-01-01T11:00:00Z',
+        text: 'does not exist, and no scheduler has tried to schedule 2 Pods, Pending since 2026-01-01T11:00:00Z',
       },
     ],
     'fail-openshift': [{ on: 'Lease openshift-kube-scheduler/kube-scheduler', message: 'stale' }],

@@ -7,7 +7,7 @@ export const electsLeader = ({ spec }: Pod): boolean =>
 
 interface WaitingPods {
   readonly all: readonly Pod[];
-  /** Pods that no scheduler has looked at. */
+  /** Pods that no scheduler has tried to schedule. */
   readonly ignored: readonly Pod[];
   /** When the oldest ignored Pod was created. */
   readonly created: string | undefined;
@@ -31,8 +31,8 @@ const isWaiting = (pod: Pod): boolean =>
   (pod.spec?.schedulerName ?? 'default-scheduler') === 'default-scheduler';
 
 /**
- * Has a scheduler looked at the Pod? The API server itself writes the reason SchedulingGated for a Pod with gates. The
- * reason remains after the last gate is removed.
+ * Has a scheduler tried to schedule the Pod? The API server itself writes the reason SchedulingGated for a Pod with
+ * gates. The reason remains after the last gate is removed.
  * https://kubernetes.io/docs/concepts/scheduling-eviction/pod-scheduling-readiness/
  */
 const isConsidered = (pod: Pod): boolean =>

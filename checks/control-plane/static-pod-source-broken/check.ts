@@ -6,7 +6,7 @@ const folder = '/etc/kubernetes/manifests';
 
 export default defineCheck({
   version: 1,
-  title: 'Every manifest of a static Pod is read by its kubelet',
+  title: 'Every static Pod manifest is read by its kubelet',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/',
@@ -15,13 +15,13 @@ export default defineCheck({
   documents: [NodeSettings],
   messages: {
     otherFolder: {
-      text: 'has a kubelet that reads static Pods from {found}, and kubeadm writes them to /etc/kubernetes/manifests',
+      text: 'has staticPodPath {found}, but kubeadm writes static Pod manifests to /etc/kubernetes/manifests',
       repair:
         'Set staticPodPath: /etc/kubernetes/manifests in /var/lib/kubelet/config.yaml on Node {object.name}, then restart the kubelet.',
     },
-    unreadable: 'has a manifest of a static Pod that the kubelet cannot read: {line}',
+    unreadable: 'has a static Pod manifest that the kubelet cannot read: {line}',
     copies: {
-      text: 'has {file} among the manifests of its static Pods, and the kubelet may start this copy',
+      text: 'has {file} among its static Pod manifests, and the kubelet may start this copy',
       repair: 'mv /etc/kubernetes/manifests/{file} /root/  # on Node {object.name}',
     },
   },
@@ -29,13 +29,13 @@ export default defineCheck({
     'Correct the manifest in /etc/kubernetes/manifests on Node {object.name}. The kubelet reads it again within 20 seconds.',
 
   examine(node, { cannotTell, derive, read, report, skip }) {
-    if (!isControlPlaneNode(node)) return skip('is no control plane Node');
+    if (!isControlPlaneNode(node)) return skip('is not a control plane Node');
     const settings = settingsOfMachine(node, { cannotTell, derive, read, skip });
     if (!settings) return;
     const { kubeletConfig, kubeletErrors = '', manifests } = settings;
     if (!manifests) return skip('runs no component as a static Pod');
-    if (!kubeletConfig) return cannotTell('its machine does not show the settings of the kubelet');
-    const found = /^staticPodPath:\s*"?([^\s"]+)/m.exec(kubeletConfig)?.[1]?.replace(/\/$/, '') ?? '(nowhere)';
+    if (!kubeletConfig) return cannotTell('its host does not report the kubelet configuration');
+    const found = /^staticPodPath:\s*"?([^\s"]+)/m.exec(kubeletConfig)?.[1]?.replace(/\/$/, '') ?? '(not set)';
     if (found !== folder) report('otherFolder', { found });
     const line = kubeletErrors.split('\n').findLast(text => /manifest file|Unable to read config path/.test(text));
     if (line) report('unreadable', { line: excerpt(line) });

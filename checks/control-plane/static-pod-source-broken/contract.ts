@@ -6,10 +6,28 @@ const on = 'Node cp-1';
 export default defineContract(check, {
   pass: ['pass-read'],
   fail: {
-    'fail-folder': [{ on, message: 'otherFolder' }],
+    'fail-folder': [
+      {
+        on,
+        message: 'otherFolder',
+        text: 'has staticPodPath /etc/kubernetes/manifest, but kubeadm writes static Pod manifests to /etc/kubernetes/manifests',
+      },
+    ],
     'fail-no-folder': [{ on, message: 'otherFolder' }],
-    'fail-unreadable': [{ on, message: 'unreadable' }],
-    'fail-copy': [{ on, message: 'copies' }],
+    'fail-unreadable': [
+      {
+        on,
+        message: 'unreadable',
+        text: 'has a static Pod manifest that the kubelet cannot read: E0101 file.go:187] "Could not process manifest file" err="/etc/kubernetes/manifests/kube-scheduler.yaml: couldn\'t parse as pod"',
+      },
+    ],
+    'fail-copy': [
+      {
+        on,
+        message: 'copies',
+        text: 'has etcd.yaml.bak among its static Pod manifests, and the kubelet may start this copy',
+      },
+    ],
   },
   notApplicable: ['na-no-manifests', 'na-worker', 'na-no-machine'],
   inconclusive: ['inconclusive-no-machine', 'inconclusive-not-recorded', 'inconclusive-no-config'],

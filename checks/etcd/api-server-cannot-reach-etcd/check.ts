@@ -4,7 +4,7 @@ import { defineCheck, excerpt, formatReadiness, staticComponents, withNodes } fr
 
 export default defineCheck({
   version: 1,
-  title: 'Every API server that answers can use its etcd',
+  title: 'Every API server that responds can use etcd',
   severity: 'critical',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/',
@@ -12,7 +12,7 @@ export default defineCheck({
   documents: [ApiServerReadyz],
   enriches: [Pod],
   grace: '15s',
-  messages: { unusable: 'its API server cannot use etcd: /readyz says that {checks} failed' },
+  messages: { unusable: 'its API server cannot use etcd: /readyz reports that {checks} failed' },
   repair:
     'crictl ps -a --name etcd  # on each control plane Node; then read the log of etcd, and --etcd-servers of the API server',
   causedBy: {
@@ -25,7 +25,7 @@ export default defineCheck({
 
   examine(_, { cannotTell, read, report }) {
     const { healthy, checks } = read(ApiServerReadyz, {});
-    if (!healthy && checks.length === 0) return cannotTell('its API server is not ready, and does not say why');
+    if (!healthy && checks.length === 0) return cannotTell('its API server is not ready, and reports no reason');
     const failing = checks.filter(({ name, ok }) => !ok && name.startsWith('etcd')).map(({ name }) => name);
     if (failing.length === 0) return;
     report(

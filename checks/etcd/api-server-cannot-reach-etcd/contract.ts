@@ -2,7 +2,7 @@ import { defineContract } from 'kubefault/testing';
 import check from './check.ts';
 
 const on = 'Cluster cluster';
-/** A fixture is one look, and the answer does not say since when a check fails. */
+/** A fixture shows one moment, and the response does not report since when a check fails. */
 const atOnce = { grace: '0s' };
 
 export default defineContract(check, {
@@ -12,11 +12,12 @@ export default defineContract(check, {
       {
         on,
         message: 'unusable',
-        text: 'its API server cannot use etcd: /readyz says that etcd, etcd-readiness failed',
+        text: 'its API server cannot use etcd: /readyz reports that etcd, etcd-readiness failed',
+        evidence: ['Pod kube-system/etcd-cp-1 is Running, Ready False'],
       },
     ],
     'fail-only-readiness': [
-      { on, message: 'unusable', text: 'its API server cannot use etcd: /readyz says that etcd-readiness failed' },
+      { on, message: 'unusable', text: 'its API server cannot use etcd: /readyz reports that etcd-readiness failed' },
     ],
   },
   inconclusive: ['inconclusive-just-now', 'inconclusive-lines-withheld', 'inconclusive-not-recorded'],

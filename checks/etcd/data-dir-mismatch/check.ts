@@ -11,21 +11,20 @@ export default defineCheck({
   subject: Pod,
   ignores: ['being-deleted'],
   messages: {
-    elsewhere: 'keeps its data in {dir}, which is on no hostPath volume: it goes with the container',
-    unset: 'is given no --data-dir, so that its data goes with the container',
+    elsewhere: 'has --data-dir {dir} outside of any hostPath volume, so a container restart loses the data',
+    unset: 'has no --data-dir, so a container restart loses the data',
   },
   repair:
     'Save a snapshot (etcdctl snapshot save), then put --data-dir on a hostPath volume in /etc/kubernetes/manifests/etcd.yaml.',
 
   examine(pod, { cannotTell, report, skip }) {
-    if (componentOf(pod) !== 'etcd') return skip('is no static Pod of etcd');
+    if (componentOf(pod) !== 'etcd') return skip('is not a static Pod of etcd');
     const { containers = [], volumes = [] } = pod.spec ?? {};
     const container = containers.find(({ name }) => name === 'etcd') ?? containers[0];
     if (!container?.command?.length && !container?.args?.length) return cannotTell('its command line is not known');
     const dir = dataDirOf(container);
-    if (dir === 'unknown') return skip('a configuration file, which the API does not show, says where its data is');
-    if (dir === undefined && !startsEtcd(container))
-      return skip('another program starts etcd, and says where its data is');
+    if (dir === 'unknown') return skip('uses --config-file, and the API does not show that file');
+    if (dir === undefined && !startsEtcd(container)) return skip('another program starts etcd and sets --data-dir');
     if (dir === undefined) return report('unset', {});
     const volume = mountedFile({ volumes }, container, dir)?.volume;
     const isOnNode = volume !== undefined && volumes.some(({ name, hostPath }) => name === volume && hostPath?.path);

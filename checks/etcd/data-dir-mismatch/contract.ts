@@ -16,11 +16,15 @@ export default defineContract(check, {
       {
         on,
         message: 'elsewhere',
-        text: 'keeps its data in /var/lib/etcd-from-backup, which is on no hostPath volume: it goes with the container',
+        text: 'has --data-dir /var/lib/etcd-from-backup outside of any hostPath volume, so a container restart loses the data',
+        evidence: [
+          '/var/lib/etcd is /var/lib/etcd of the Node (DirectoryOrCreate)',
+          '/etc/kubernetes/pki/etcd is /etc/kubernetes/pki/etcd of the Node (DirectoryOrCreate)',
+        ],
       },
     ],
     'fail-only-the-mount-changed': [{ on, message: 'elsewhere' }],
-    'fail-no-data-dir': [{ on, message: 'unset' }],
+    'fail-no-data-dir': [{ on, message: 'unset', text: 'has no --data-dir, so a container restart loses the data' }],
     'fail-empty-dir': [{ on, message: 'elsewhere' }],
     'fail-empty-dir-within': [{ on, message: 'elsewhere' }],
     'fail-volume-missing': [{ on, message: 'elsewhere' }],
@@ -37,10 +41,9 @@ export default defineContract(check, {
   ],
   inconclusive: ['inconclusive-no-command-line', 'inconclusive-by-variable'],
   healthyWithout: {
-    'Pod spec.containers[].command[]': 'the program itself: another one may start etcd with flags that are not seen',
-    'Pod spec.containers[].volumeMounts([].mountPath)': 'without the mount below it the data lies on the hostPath',
-    'Pod metadata.annotations': 'a Pod that mirrors nothing is no static Pod, whatever its name',
-    'Pod metadata.annotations.kubernetes.io/config.mirror':
-      'a Pod that mirrors nothing is no static Pod, whatever its name',
+    'Pod spec.containers[].command[]': 'another program may start etcd with flags that are not visible',
+    'Pod spec.containers[].volumeMounts([].mountPath)': 'without the nested mount, the data is on the hostPath volume',
+    'Pod metadata.annotations': 'a Pod without the mirror annotation is not a static Pod',
+    'Pod metadata.annotations.kubernetes.io/config.mirror': 'a Pod without the mirror annotation is not a static Pod',
   },
 });

@@ -2,15 +2,15 @@ import { Pod } from 'kubefault/resources';
 import { componentOf, defineCheck, excerpt, flagsOf, isReady, isServed, overlap, urlsIn } from 'kubefault/sdk';
 import { problemOf } from './facts.ts';
 
-/** The flags for the addresses where etcd listens, and for the addresses that etcd tells others. */
+/** The flags for the URLs that etcd listens on, and for the URLs that etcd advertises. */
 const pairs = [
-  { listen: 'listen-client-urls', tell: 'advertise-client-urls' },
-  { listen: 'listen-peer-urls', tell: 'initial-advertise-peer-urls' },
+  { listen: 'listen-client-urls', advertise: 'advertise-client-urls' },
+  { listen: 'listen-peer-urls', advertise: 'initial-advertise-peer-urls' },
 ] as const;
 
 export default defineCheck({
   version: 1,
-  title: 'Every etcd member has URLs that are valid and fit together',
+  title: 'Every etcd member has valid and consistent listen and advertise URLs',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#multi-node-etcd-cluster',
@@ -18,36 +18,36 @@ export default defineCheck({
   ignores: ['being-deleted'],
   messages: {
     malformed: 'sets --{flag} to {url}, which {problem}',
-    samePort: 'listens at {url} for clients and for other members',
+    samePort: 'listens on {url} for both clients and peers',
     notServed: {
-      text: 'tells others to use {url}, where it does not listen (--{flag})',
+      text: 'advertises {url} (--{flag}), but does not listen there',
       severity: 'medium',
     },
-    nameUnknown: 'is not Ready, and --initial-cluster does not have its name {name}',
+    nameUnknown: 'is not Ready, and --initial-cluster does not contain its name {name}',
   },
   repair: 'Correct the flag in /etc/kubernetes/manifests/etcd.yaml on the Node of the Pod.',
 
   examine(pod, { cannotTell, report, skip }) {
-    if (componentOf(pod) !== 'etcd') return skip('is no static Pod of etcd');
+    if (componentOf(pod) !== 'etcd') return skip('is not a static Pod of etcd');
     const flags = flagsOf(pod);
     if (!flags) return cannotTell('its command line is not known');
-    if (flags.has('config-file')) return skip('a configuration file, which the API does not show, has its URLs');
+    if (flags.has('config-file')) return skip('uses --config-file, and the API does not show that file');
 
-    for (const flag of pairs.flatMap(({ listen, tell }) => [listen, tell]))
+    for (const flag of pairs.flatMap(({ listen, advertise }) => [listen, advertise]))
       for (const url of urlsIn(flags.get(flag))) {
         const problem = problemOf(flag, url);
         if (problem) report('malformed', { flag, url: excerpt(url), problem }, { key: `${flag} ${url}` });
       }
-    const [forClients, forMembers] = pairs.map(({ listen }) => urlsIn(flags.get(listen)));
-    const shared = forClients?.find(url => forMembers?.some(other => overlap(url, other)));
+    const [forClients, forPeers] = pairs.map(({ listen }) => urlsIn(flags.get(listen)));
+    const shared = forClients?.find(url => forPeers?.some(other => overlap(url, other)));
     if (shared) report('samePort', { url: excerpt(shared) });
-    for (const { listen, tell } of pairs) {
+    for (const { listen, advertise } of pairs) {
       const listeners = urlsIn(flags.get(listen));
-      const told = urlsIn(flags.get(tell));
-      const areValid = !listeners.some(url => problemOf(listen, url)) && !told.some(url => problemOf(tell, url));
-      const [first] = told;
-      if (first && listeners.length > 0 && areValid && !told.some(url => isServed(url, listeners)))
-        report('notServed', { url: excerpt(first), flag: tell }, { key: tell });
+      const urls = urlsIn(flags.get(advertise));
+      const areValid = !listeners.some(url => problemOf(listen, url)) && !urls.some(url => problemOf(advertise, url));
+      const [first] = urls;
+      if (first && listeners.length > 0 && areValid && !urls.some(url => isServed(url, listeners)))
+        report('notServed', { url: excerpt(first), flag: advertise }, { key: advertise });
     }
     // etcd reads this flag only before it has data.
     const members = flags.get('initial-cluster')?.split(',') ?? [];

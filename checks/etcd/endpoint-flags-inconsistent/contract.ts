@@ -10,7 +10,13 @@ export default defineContract(check, {
       {
         on,
         message: 'malformed',
-        text: 'sets --advertise-client-urls to https:10.0.0.1:2379, which is no URL such as https://10.0.0.1:2379',
+        text: 'sets --advertise-client-urls to https:10.0.0.1:2379, which is not a URL such as https://10.0.0.1:2379',
+        evidence: [
+          '--advertise-client-urls=https:10.0.0.1:2379',
+          '--initial-advertise-peer-urls=https://10.0.0.1:2380',
+          '--listen-client-urls=https://127.0.0.1:2379,https://10.0.0.1:2379',
+          '--listen-peer-urls=https://10.0.0.1:2380',
+        ],
       },
     ],
     'fail-port-missing': [{ on, message: 'malformed' }],
@@ -18,28 +24,28 @@ export default defineContract(check, {
       {
         on,
         message: 'malformed',
-        text: 'sets --listen-client-urls to https://cp-1.example.com:2379, which names no IP address of the Node',
+        text: 'sets --listen-client-urls to https://cp-1.example.com:2379, which has a hostname instead of an IP address',
       },
     ],
     'fail-one-port': [
-      { on, message: 'samePort', text: 'listens at https://127.0.0.1:2379 for clients and for other members' },
+      { on, message: 'samePort', text: 'listens on https://127.0.0.1:2379 for both clients and peers' },
     ],
     'fail-told-other-port': [
       {
         on,
         message: 'notServed',
-        text: 'tells others to use https://10.0.0.1:4001, where it does not listen (--advertise-client-urls)',
+        text: 'advertises https://10.0.0.1:4001 (--advertise-client-urls), but does not listen there',
       },
     ],
     'fail-told-any-address': [{ on, message: 'notServed' }],
     'fail-name-unknown': [
-      { on, message: 'nameUnknown', text: 'is not Ready, and --initial-cluster does not have its name cp-1' },
+      { on, message: 'nameUnknown', text: 'is not Ready, and --initial-cluster does not contain its name cp-1' },
     ],
   },
   notApplicable: ['na-configuration-file', 'na-no-static-pod'],
   inconclusive: ['inconclusive-no-command-line'],
   healthyWithout: {
-    'Pod metadata.annotations.**': 'the annotation says that a Pod is static',
+    'Pod metadata.annotations.**': 'only the mirror annotation marks a static Pod',
     'Pod spec.containers[].command[]': 'etcd has a valid default for each of these flags',
   },
 });

@@ -7,7 +7,7 @@ import { isIpAddress, parseEtcdUrl } from 'kubefault/sdk';
 export function problemOf(flag: string, url: string): string | undefined {
   if (/^unixs?:\/\//.test(url)) return undefined;
   const parsed = parseEtcdUrl(url);
-  if (!parsed) return 'is no URL such as https://10.0.0.1:2379';
+  if (!parsed) return 'is not a URL such as https://10.0.0.1:2379';
   const canBind = parsed.host === 'localhost' || isIpAddress(parsed.host);
-  return flag.startsWith('listen-') && !canBind ? 'names no IP address of the Node' : undefined;
+  return flag.startsWith('listen-') && !canBind ? 'has a hostname instead of an IP address' : undefined;
 }

@@ -13,14 +13,14 @@ import {
   urlsIn,
 } from 'kubefault/sdk';
 
-/** Does a URL lead to the machine of the API server itself? */
+/** Does the URL have a loopback address? */
 const isLocal = (url: string): boolean => /^(127\.|localhost$|::1$)/.test(parseEtcdUrl(url)?.host ?? '');
 
 const schemeOf = (url: string): string => url.replace(/:.*$/s, '');
 
 export default defineCheck({
   version: 1,
-  title: 'Every API server uses the members of its etcd',
+  title: 'Every API server has --etcd-servers that match the etcd members',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/',
@@ -38,9 +38,9 @@ export default defineCheck({
     },
   },
   messages: {
-    noMember: 'uses etcd at {url}, where no member of etcd listens',
+    noMember: 'has {url} in --etcd-servers, but no etcd member listens there',
     notUsed: {
-      text: 'does not use the etcd member at {url}, so it stops if the other members fail',
+      text: 'lacks the etcd member {url} in --etcd-servers, so it cannot fail over to that member',
       severity: 'medium',
     },
   },
@@ -49,12 +49,12 @@ export default defineCheck({
   causedBy: { 'control-plane/component-missing': 'same-node' },
 
   examine(pod, { cannotTell, derive, get, options, report, skip }) {
-    if (componentOf(pod) !== 'kube-apiserver') return skip('is no static Pod of the API server');
+    if (componentOf(pod) !== 'kube-apiserver') return skip('is not a static Pod of the API server');
     const urls = urlsIn(flagsOf(pod)?.get('etcd-servers'));
-    if (urls.length === 0) return skip('its command line does not say which etcd it uses');
+    if (urls.length === 0) return skip('has no --etcd-servers flag');
     const name = pod.spec?.nodeName ?? '';
     const node = get(Node, { name });
-    if (node && isUnready(node)) return cannotTell('its Node does not report, so its command line may have changed');
+    if (node && isUnready(node)) return cannotTell('its Node is NotReady, so its command line may have changed');
     const members = derive(staticComponents).get('etcd') ?? [];
     const external = members.length === 0 ? externalEtcd({ get }) : [];
     const listeners = members.map(member => ({
@@ -78,7 +78,7 @@ export default defineCheck({
   evidence: (pod, { derive }) => [
     `--etcd-servers=${flagsOf(pod)?.get('etcd-servers')}`,
     ...(derive(staticComponents).get('etcd') ?? []).map(
-      member => `${member.metadata.name} listens at ${flagsOf(member)?.get('listen-client-urls')}`,
+      member => `${member.metadata.name} listens on ${flagsOf(member)?.get('listen-client-urls')}`,
     ),
   ],
 });

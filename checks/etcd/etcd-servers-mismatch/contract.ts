@@ -2,14 +2,22 @@ import { defineContract } from 'kubefault/testing';
 import check from './check.ts';
 
 const on = 'Pod kube-system/kube-apiserver-cp-1';
-/** A fixture is one look, and the command line does not say since when it is wrong. */
+/** A fixture shows one moment, and a flag has no timestamp. */
 const atOnce = { grace: '0s' };
 
 export default defineContract(check, {
   pass: ['pass-local-member', 'pass-all-members', 'pass-load-balancer', 'pass-external'],
   fail: {
     'fail-port': [
-      { on, message: 'noMember', text: 'uses etcd at https://127.0.0.1:2397, where no member of etcd listens' },
+      {
+        on,
+        message: 'noMember',
+        text: 'has https://127.0.0.1:2397 in --etcd-servers, but no etcd member listens there',
+        evidence: [
+          '--etcd-servers=https://127.0.0.1:2397',
+          'etcd-cp-1 listens on https://127.0.0.1:2379,https://10.0.0.1:2379',
+        ],
+      },
     ],
     'fail-no-local-member': [{ on, message: 'noMember' }],
     'fail-scheme': [{ on, message: 'noMember' }],
@@ -18,15 +26,15 @@ export default defineContract(check, {
       {
         on,
         message: 'notUsed',
-        text: 'does not use the etcd member at https://10.0.1.3:2379, so it stops if the other members fail',
+        text: 'lacks the etcd member https://10.0.1.3:2379 in --etcd-servers, so it cannot fail over to that member',
       },
     ],
   },
   notApplicable: ['na-other-component', 'na-no-flag', 'na-members-unknown', 'na-urls-unknown'],
   healthyWithout: {
-    'Pod metadata.annotations.**': 'the annotation says that a Pod is static',
-    'Pod spec.containers.**': 'the command line says which etcd the API server uses',
-    'ConfigMap data.**': 'the endpoints of an external etcd are known from there',
+    'Pod metadata.annotations.**': 'only the mirror annotation marks a static Pod',
+    'Pod spec.containers.**': 'the command line shows which etcd the API server uses',
+    'ConfigMap data.**': 'the endpoints of an external etcd are known only from kubeadm-config',
   },
   inconclusive: ['inconclusive-node-silent', 'inconclusive-just-now'],
   options: {

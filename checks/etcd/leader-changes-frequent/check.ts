@@ -2,12 +2,12 @@ import { PodLogSample } from 'kubefault/documents';
 import { Cluster, Pod } from 'kubefault/resources';
 import { componentOf, defineCheck, isLive, prefetch, toRef } from 'kubefault/sdk';
 
-/** Matches the line with which a member notes a new leader. The group is the term, which increases with each election. */
+/** Matches the line that a member logs for a new leader. The group is the term, which increases with each election. */
 const newLeader = /\b(?:elected leader \w+|changed leader from \w+ to \w+) at term (\d+)/;
 
 export default defineCheck({
   version: 1,
-  title: 'Every member of etcd keeps its leader',
+  title: 'No etcd has frequent leader elections',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/',
@@ -15,11 +15,11 @@ export default defineCheck({
   reads: [Pod],
   documents: [PodLogSample],
   options: {
-    maxChanges: { description: 'How many new leaders are normal', type: 'integer', minimum: 1, default: 3 },
-    window: { description: 'In which time, at most 15m', type: 'string', format: 'duration', default: '15m' },
+    maxChanges: { description: 'Normal leader changes per window', type: 'integer', minimum: 1, default: 3 },
+    window: { description: 'Counting period, at most 15m', type: 'string', format: 'duration', default: '15m' },
   },
-  messages: { frequent: 'has an etcd that has elected {count} new leaders since {since}' },
-  repair: 'Give etcd a faster disk of its own, and the control plane Nodes less other work.',
+  messages: { frequent: 'has had {count} etcd leader changes since {since}' },
+  repair: 'Give etcd a faster, dedicated disk, and reduce the load on the control plane Nodes.',
   causedBy: {
     'etcd/slow-disk': 'related',
     'capacity/node-cpu-saturated': 'related',
@@ -28,16 +28,16 @@ export default defineCheck({
 
   examine(_, { cannotTell, list, older, options, read, report, skip }) {
     const members = list(Pod, { namespace: 'kube-system' }).filter(pod => isLive(pod) && componentOf(pod) === 'etcd');
-    if (members.length === 0) return skip('shows no Pod of etcd');
+    if (members.length === 0) return skip('has no static Pod of etcd');
     const keys = members.map(({ metadata: { name } }) => ({ namespace: 'kube-system', pod: name, container: 'etcd' }));
     prefetch(read, PodLogSample, keys);
     const logs = keys.flatMap(key => read(PodLogSample, key) ?? []);
-    /** When each term began. All members note the same elections. */
+    /** When each term began. All members log the same elections. */
     const elections = new Map<string, string>();
     for (const { at, text } of logs) {
       const [, term] = newLeader.exec(text) ?? [];
       if (term === undefined) continue;
-      if (at === undefined) return cannotTell('its log has no times');
+      if (at === undefined) return cannotTell('the log of etcd has no timestamps');
       if (!elections.has(term) && !older(at, options.window)) elections.set(term, at);
     }
     const [since] = [...elections.values()].toSorted();

@@ -3,7 +3,11 @@ import check from './check.ts';
 
 export default defineContract(check, {
   pass: ['pass-steady', 'pass-long-ago', 'pass-three', 'pass-outside-of-sample'],
-  fail: { 'fail-five': [{ on: 'Cluster cluster', message: 'frequent' }] },
+  fail: {
+    'fail-five': [
+      { on: 'Cluster cluster', message: 'frequent', text: 'has had 5 etcd leader changes since 2026-01-01T11:50:00Z' },
+    ],
+  },
   notApplicable: ['na-managed'],
   inconclusive: ['inconclusive-no-times'],
   healthyWithout: {

@@ -3,7 +3,7 @@ import { defineCheck, externalEtcd, groupBy, isLive, plural, staticComponents, t
 
 export default defineCheck({
   version: 1,
-  title: 'Every etcd survives the loss of a member',
+  title: 'Every etcd keeps its quorum if one member fails',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#multi-node-etcd-cluster',
@@ -12,13 +12,13 @@ export default defineCheck({
   keeps: ['ConfigMap kube-system/kubeadm-config data.ClusterConfiguration'],
   grace: '1m',
   options: {
-    minMembers: { description: 'The fewest members that are enough', type: 'integer', minimum: 1, default: 3 },
+    minMembers: { description: 'Minimum number of members', type: 'integer', minimum: 1, default: 3 },
     allowSingle: { description: 'Accept an etcd of one member', type: 'boolean', default: false },
   },
   messages: {
-    tooFew: 'has an etcd of {members}, which works on after the loss of {tolerated}',
+    tooFew: 'has an etcd with {members}, of which {tolerated} can fail without loss of quorum',
     even: {
-      text: 'has an etcd of {members}, which survives no more failures than with one member less',
+      text: 'has an etcd with {members}: an even number tolerates no more failures than one member less',
       severity: 'low',
     },
   },

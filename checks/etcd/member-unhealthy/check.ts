@@ -16,7 +16,7 @@ import {
 
 export default defineCheck({
   version: 2,
-  title: 'Every etcd member that runs as a static Pod is Ready and stays up',
+  title: 'Every etcd member that runs as a static Pod is Ready and does not restart often',
   severity: 'high',
   profile: 'platform',
   reference:
@@ -27,22 +27,22 @@ export default defineCheck({
   enriches: [PodLog],
   grace: '2m',
   options: {
-    maxRestarts: { description: 'Restarts that are normal', type: 'integer', minimum: 0, default: 3 },
-    window: { description: 'How lately the last one counts', type: 'string', format: 'duration', default: '1h' },
+    maxRestarts: { description: 'Highest normal restart count', type: 'integer', minimum: 0, default: 3 },
+    window: { description: 'An older restart does not count', type: 'string', format: 'duration', default: '1h' },
   },
   messages: {
     notReady: 'is not Ready: {problem}',
     noQuorum: {
       escalates: 'notReady',
-      text: 'is not Ready, and with {healthy} of {members} members Ready there is no quorum of {quorum}: {problem}',
+      text: 'is not Ready, and etcd has no quorum ({healthy} of {members} members Ready, {quorum} needed): {problem}',
       severity: 'critical',
     },
     restarts: {
-      text: 'container {container} has restarted {times}; it last ended at {endedAt} with exit code {exitCode}',
+      text: 'container {container} has restarted {times}; it last terminated at {endedAt} with exit code {exitCode}',
       severity: 'medium',
     },
   },
-  repair: 'Correct what the log names. The manifest is /etc/kubernetes/manifests/etcd.yaml on Node {node}.',
+  repair: 'Fix the error in the log. The manifest is /etc/kubernetes/manifests/etcd.yaml on Node {node}.',
   causedBy: {
     'etcd/data-dir-mismatch': 'same-pod',
     'etcd/endpoint-flags-inconsistent': 'same-pod',
@@ -55,12 +55,12 @@ export default defineCheck({
   },
 
   examine(pod, { cannotTell, get, list, older, options, report, skip }) {
-    if (componentOf(pod) !== 'etcd') return skip('is no static Pod of etcd');
-    const heard = (member: Pod): boolean => {
+    if (componentOf(pod) !== 'etcd') return skip('is not a static Pod of etcd');
+    const reports = (member: Pod): boolean => {
       const node = get(Node, { name: member.spec?.nodeName ?? '' });
       return ['True', 'False'].includes((node && condition(node, 'Ready')?.status) ?? '');
     };
-    if (!heard(pod)) return cannotTell('its Node does not report: whether the member runs is not known');
+    if (!reports(pod)) return cannotTell('its Node does not report, so the state of the member is unknown');
     // kOps runs a second etcd cluster for Events. Its Pods have another value of the label `k8s-app`.
     const members = list(Pod, { namespace: pod.metadata.namespace }).filter(
       other => componentOf(other) === 'etcd' && other.metadata.labels?.['k8s-app'] === pod.metadata.labels?.['k8s-app'],
@@ -70,17 +70,16 @@ export default defineCheck({
     const unready = unreadiness(pod);
     if (unready) {
       const { problem, since } = unready;
-      const healthy = members.filter(member => !isBeingDeleted(member) && heard(member) && !unreadiness(member)).length;
+      const healthy = members.filter(
+        member => !isBeingDeleted(member) && reports(member) && !unreadiness(member),
+      ).length;
       const quorum = Math.floor(members.length / 2) + 1;
       const data = { problem, healthy, members: members.length, quorum, node };
       return report('notReady', data, { since, related, hasHealthyPeer: () => healthy >= quorum });
     }
-    for (const { container, times, last } of frequentRestarts(
-      pod,
-      options.maxRestarts,
-      at => !older(at, options.window),
-    )) {
-      if (!last) return cannotTell('when a container that has restarted often last ended is not recorded');
+    const isRecent = (time: string): boolean => !older(time, options.window);
+    for (const { container, times, last } of frequentRestarts(pod, options.maxRestarts, isRecent)) {
+      if (!last) return cannotTell('a container has restarted often, but its last termination is not reported');
       // Each crash renews `since`, so a grace would never end.
       const at = { key: container, since: last.endedAt, recurs: true, grace: 0, related } as const;
       const data = { container, times, node, ...last };
@@ -91,7 +90,7 @@ export default defineCheck({
 
   *evidence(pod, { read }) {
     const urls = pod.spec?.containers?.flatMap(container => flagValue(container, 'advertise-client-urls') ?? []) ?? [];
-    yield `on Node ${pod.spec?.nodeName ?? '(none)'}, at ${excerpt(urls.join(', ')) || 'an address that its flags do not say'}`;
+    yield `on Node ${pod.spec?.nodeName ?? '(none)'}, at ${excerpt(urls.join(', ')) || 'an unknown URL'}`;
     yield* lastLogLines(pod, { read });
   },
 });

@@ -13,13 +13,21 @@ export default defineContract(check, {
   ],
   fail: {
     'fail-one-of-three': [
-      { on, message: 'notReady', text: 'is not Ready: container etcd is in CrashLoopBackOff after 9 restarts' },
+      {
+        on,
+        message: 'notReady',
+        text: 'is not Ready: container etcd is in CrashLoopBackOff after 9 restarts',
+        evidence: [
+          'on Node cp-1, at https://10.0.0.1:2379',
+          'log of etcd: 2026-01-01T11:58:00Z {"level":"fatal","ts":"2026-01-01T11:58:00.1Z","caller":"etcdmain/etcd.go:204","msg":"discovery failed","error":"member cp-1 has already been bootstrapped"}',
+        ],
+      },
     ],
     'fail-two-of-three': [
       {
         on,
         message: 'noQuorum',
-        text: 'is not Ready, and with 1 of 3 members Ready there is no quorum of 2: container etcd is in CrashLoopBackOff after 9 restarts',
+        text: 'is not Ready, and etcd has no quorum (1 of 3 members Ready, 2 needed): container etcd is in CrashLoopBackOff after 9 restarts',
       },
       { on: 'Pod kube-system/etcd-cp-2', message: 'noQuorum' },
     ],
@@ -35,7 +43,7 @@ export default defineContract(check, {
       {
         on: 'Pod kube-system/etcd-cp-3',
         message: 'noQuorum',
-        text: 'is not Ready, and with 0 of 3 members Ready there is no quorum of 2: container etcd is running but not ready',
+        text: 'is not Ready, and etcd has no quorum (0 of 3 members Ready, 2 needed): container etcd is running but not ready',
       },
     ],
     'fail-one-beside-a-silent-node': [{ on, message: 'noQuorum' }],
@@ -43,7 +51,7 @@ export default defineContract(check, {
       {
         on,
         message: 'restarts',
-        text: 'container etcd has restarted 6 times; it last ended at 2026-01-01T11:30:00Z with exit code 2',
+        text: 'container etcd has restarted 6 times; it last terminated at 2026-01-01T11:30:00Z with exit code 2',
       },
     ],
     'fail-one-restart-allowed': [{ on, message: 'restarts' }],
@@ -63,8 +71,7 @@ export default defineContract(check, {
     'pass-restarted-before-a-shorter-window': { window: '10m' },
   },
   healthyWithout: {
-    'Pod metadata.annotations': 'a Pod that mirrors nothing is no static Pod, whatever its name',
-    'Pod metadata.annotations.kubernetes.io/config.mirror':
-      'a Pod that mirrors nothing is no static Pod, whatever its name',
+    'Pod metadata.annotations': 'a Pod without the mirror annotation is not a static Pod',
+    'Pod metadata.annotations.kubernetes.io/config.mirror': 'a Pod without the mirror annotation is not a static Pod',
   },
 });

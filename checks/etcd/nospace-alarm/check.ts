@@ -4,23 +4,23 @@ import { defineCheck, etcdKey, formatBytes } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'No etcd member has run out of space',
+  title: 'No etcd member has a NOSPACE alarm',
   severity: 'critical',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/',
   subject: Cluster,
   reads: [Pod],
   documents: [EtcdStatus],
-  messages: { alarm: 'can only be read, because etcd is full: {size} of {quota} are used' },
+  messages: { alarm: 'is read-only, because etcd has a NOSPACE alarm: {size} of {quota} are used' },
   repair: 'etcdctl compact REVISION, then etcdctl defrag for each member, then etcdctl alarm disarm',
   causedBy: { 'etcd/db-size-near-quota': 'cluster-wide' },
 
   examine(_, { cannotTell, list, read, report, skip }) {
     const key = etcdKey({ list });
-    if (!key) return skip('has no etcd that is visible');
+    if (!key) return skip('has no static Pod of etcd');
     if (key === 'unknown') return cannotTell('no Pod of etcd is Ready, or its flags name no certificate');
     const members = read(EtcdStatus, key);
-    if (members.some(({ Status }) => !Status)) cannotTell('a member of etcd does not report its state');
+    if (members.some(({ Status }) => !Status)) cannotTell('a member of etcd does not report its status');
     const full = members.find(({ Status }) => Status?.errors?.some(text => text.includes('NOSPACE')));
     const { dbSize = 0, dbSizeQuota } = full?.Status ?? {};
     if (full)

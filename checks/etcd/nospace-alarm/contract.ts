@@ -6,7 +6,9 @@ const on = 'Cluster cluster';
 export default defineContract(check, {
   pass: ['pass-space', 'pass-other-alarm'],
   fail: {
-    'fail-alarm': [{ on, message: 'alarm' }],
+    'fail-alarm': [
+      { on, message: 'alarm', text: 'is read-only, because etcd has a NOSPACE alarm: 2Gi of 2Gi are used' },
+    ],
   },
   notApplicable: ['na-managed'],
   inconclusive: ['inconclusive-not-recorded', 'inconclusive-not-ready'],

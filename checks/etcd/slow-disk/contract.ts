@@ -6,10 +6,12 @@ const on = 'Cluster cluster';
 export default defineContract(check, {
   pass: ['pass-fast'],
   fail: {
-    'fail-slow': [{ on, message: 'slow' }],
+    'fail-slow': [
+      { on, message: 'slow', text: 'has a slow etcd: p99 write latency is about 1 s since the API server started' },
+    ],
     'fail-very-slow': [{ on, message: 'slow' }],
   },
   notApplicable: ['na-few'],
   inconclusive: ['inconclusive-no-times', 'inconclusive-not-recorded'],
-  noScenario: 'The lab cannot make the disk of the machine slow.',
+  noScenario: 'A test cluster cannot slow down the disk of its host.',
 });

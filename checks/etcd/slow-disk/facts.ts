@@ -1,8 +1,8 @@
 import type { MetricValue } from 'kubefault/documents';
 
 /**
- * The time in which a share of all changes was written to etcd, and the number of changes. The times are the limits of the
- * groups in the histogram, so the real time can be shorter.
+ * A quantile of the write latency of etcd, and the number of writes. The latency is the upper bound of a histogram
+ * bucket, so the real latency can be lower.
  */
 export function quantile(
   metrics: readonly MetricValue[],
@@ -17,7 +17,7 @@ export function quantile(
   const total = counts.get(Number.POSITIVE_INFINITY) ?? 0;
   const limits = [...counts.keys()].toSorted((a, b) => a - b);
   const isEnough = (limit: number): boolean => (counts.get(limit) ?? 0) >= total * share;
-  // Above the last limit, the time is not known. This limit is the least that is certain.
+  // In the bucket +Inf, only the lower bound of the latency is known.
   const seconds = limits.find(isEnough) ?? 0;
   return { total, seconds: Number.isFinite(seconds) ? seconds : (limits.at(-2) ?? 0) };
 }

@@ -4,7 +4,7 @@ import { defineCheck, etcdKey, excerpt } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every member of etcd has a Node',
+  title: 'Every etcd member has a Node',
   severity: 'medium',
   profile: 'platform',
   reference:
@@ -14,14 +14,14 @@ export default defineCheck({
   documents: [EtcdMembers],
   messages: {
     stale: {
-      text: 'has etcd member {member} at {address}, where no Node is; the member still counts for the quorum',
+      text: 'has etcd member {member} at {address} without a Node; the member still counts for the quorum',
       repair: 'etcdctl member list; etcdctl member remove ID  # on a control plane Node',
     },
   },
 
   examine(_, { cannotTell, list, read, report, skip }) {
     const key = etcdKey({ list });
-    if (!key) return skip('has no etcd that is visible');
+    if (!key) return skip('has no static Pod of etcd');
     if (key === 'unknown') return cannotTell('no Pod of etcd is Ready, or its flags name no certificate');
     const nodes = list(Node);
     const known = new Set([...nodes.map(({ metadata }) => metadata.name), ...nodes.flatMap(addressesOf)]);

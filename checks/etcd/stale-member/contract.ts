@@ -6,7 +6,13 @@ const on = 'Cluster cluster';
 export default defineContract(check, {
   pass: ['pass-one-to-one', 'pass-same-address'],
   fail: {
-    'fail-node-gone': [{ on, message: 'stale' }],
+    'fail-node-gone': [
+      {
+        on,
+        message: 'stale',
+        text: 'has etcd member cp-2 at 10.0.0.2 without a Node; the member still counts for the quorum',
+      },
+    ],
     'fail-never-started': [{ on, message: 'stale' }],
   },
   notApplicable: ['na-managed'],

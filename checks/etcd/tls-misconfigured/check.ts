@@ -4,7 +4,7 @@ import { tlsProblems } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'Every etcd member that other machines can reach asks them for a certificate',
+  title: 'Every etcd member requires TLS client certificates from other hosts',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#securing-etcd-clusters',
@@ -12,7 +12,7 @@ export default defineCheck({
   ignores: ['being-deleted'],
   messages: {
     plain: 'serves {who} without TLS at {url}',
-    anyone: 'serves {who} at {url} and accepts any certificate or none: --{flag} is not set',
+    anyone: 'serves {who} at {url} without verifying client certificates: --{flag} is not set',
     incomplete: 'cannot serve {who} at {url}: --{flag} is not set',
     noCertificate: {
       text: 'is not Ready, and has no client certificate for etcd: --{flag} is not set',
@@ -25,16 +25,16 @@ export default defineCheck({
   examine(pod, { cannotTell, report, skip }) {
     const component = componentOf(pod);
     if (component !== 'etcd' && component !== 'kube-apiserver')
-      return skip('is no static Pod of etcd or of an API server');
+      return skip('is not a static Pod of etcd or of an API server');
     const flags = flagsOf(pod);
     if (!flags) return cannotTell('its command line is not known');
     if (component === 'etcd') {
-      if (flags.has('config-file')) return skip('a configuration file, which the API does not show, has its settings');
+      if (flags.has('config-file')) return skip('uses --config-file, and the API does not show that file');
       for (const { problem, url, ...data } of tlsProblems(flags))
         report(problem, { ...data, url: excerpt(url) }, { key: data.flag });
       return;
     }
-    // An API server that is Ready shows that its etcd asks for no certificate. Then the finding is on etcd.
+    // An API server that is Ready shows that its etcd requires no certificate. Then the finding is on etcd.
     const isEncrypted = flags.get('etcd-servers')?.includes('https://') ?? false;
     const flag = ['etcd-certfile', 'etcd-keyfile'].find(name => !flags.has(name));
     if (isEncrypted && flag && !isReady(pod)) report('noCertificate', { flag });

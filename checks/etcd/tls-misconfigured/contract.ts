@@ -11,16 +11,12 @@ export default defineContract(check, {
       {
         on,
         message: 'anyone',
-        text: 'serves clients at https://10.0.0.1:2379 and accepts any certificate or none: --trusted-ca-file is not set',
+        text: 'serves clients at https://10.0.0.1:2379 without verifying client certificates: --trusted-ca-file is not set',
       },
     ],
     'fail-no-authority-for-members': [{ on, message: 'anyone' }],
     'fail-no-key': [
-      {
-        on,
-        message: 'incomplete',
-        text: 'cannot serve other members at https://10.0.0.1:2380: --peer-key-file is not set',
-      },
+      { on, message: 'incomplete', text: 'cannot serve peers at https://10.0.0.1:2380: --peer-key-file is not set' },
     ],
     'fail-api-server-without-certificate': [
       {
@@ -33,7 +29,7 @@ export default defineContract(check, {
   notApplicable: ['na-configuration-file', 'na-scheduler'],
   inconclusive: ['inconclusive-no-command-line'],
   healthyWithout: {
-    'Pod metadata.annotations.**': 'the annotation says that a Pod is static',
+    'Pod metadata.annotations.**': 'only the mirror annotation marks a static Pod',
     'Pod spec.containers[].command[]': 'without an address, etcd listens only on its own machine',
   },
 });

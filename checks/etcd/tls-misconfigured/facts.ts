@@ -1,7 +1,7 @@
 /** The flags of etcd for one kind of connection. https://etcd.io/docs/v3.6/op-guide/security/ */
 const connections = [
   { who: 'clients', prefix: '', listen: 'listen-client-urls' },
-  { who: 'other members', prefix: 'peer-', listen: 'listen-peer-urls' },
+  { who: 'peers', prefix: 'peer-', listen: 'listen-peer-urls' },
 ] as const;
 
 /** A problem of the TLS settings. `problem` is the id of a message of the check. */
