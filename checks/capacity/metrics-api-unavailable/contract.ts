@@ -42,10 +42,10 @@ export default defineContract(check, {
     'fail-both-apis-without-sample': [{ on, message: 'incomplete' }],
     'fail-no-samples': [{ on, message: 'incomplete', text: 'has no metrics for 2 Ready Nodes: worker-1, worker-2' }],
     'fail-stale': [
-      { on, message: 'stale', text: 'has stale metrics for 1 Ready Node: worker-2 (2026-01-01T11:50:00Z)' },
+      { on, message: 'stale', text: 'has stale metrics for 1 Ready Node: worker-2 (2026-01-01T11:56:50Z)' },
     ],
     'fail-stale-without-time': [{ on, message: 'stale' }],
-    'fail-ready-since-unknown': [{ on, message: 'incomplete' }],
+    'fail-ready-since-unknown': [{ on, message: 'incomplete', text: 'has no metrics for 1 Ready Node: worker-1' }],
     'fail-autoscaler-without-metrics': [{ on: 'APIService v1beta1.metrics.k8s.io', message: 'absent' }],
   },
   notApplicable: ['na-not-registered', 'na-other-metrics'],

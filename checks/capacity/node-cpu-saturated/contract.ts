@@ -8,10 +8,13 @@ const on = 'Node worker-1';
 export default defineContract(check, {
   pass: ['pass-free'],
   fail: {
-    'fail-busy': [{ on, message: 'busy', text: 'uses 99 % of its 4 CPUs' }],
+    'fail-busy': [{ on, message: 'busy', text: 'uses 96 % of its 4 CPUs' }],
   },
   notApplicable: ['na-not-ready'],
-  inconclusive: ['inconclusive-not-reported'],
-  options: { 'fail-busy': atOnce },
+  inconclusive: ['inconclusive-not-reported', 'inconclusive-busy-once'],
+  options: {
+    'inconclusive-not-reported': atOnce,
+    'fail-busy': atOnce,
+  },
   noScenario: 'The Nodes of kind share the CPUs of the machine, which other programs need.',
 });

@@ -17,6 +17,8 @@ export default defineContract(check, {
     'pass-fargate',
     'pass-kind-cluster',
     'pass-resource-of-device-class',
+    'pass-largest-first',
+    'pass-two-at-a-time',
   ],
   fail: {
     'fail-both-half-full': [
@@ -61,9 +63,20 @@ export default defineContract(check, {
     'fail-autoscaler-not-ready': [{ on, message: 'noRoom' }],
     'fail-autoscaler-silent': [{ on, message: 'noRoom' }],
     'fail-nodes-half-full': [{ on: 'Cluster cluster', message: 'noRoom' }],
+    'fail-two-fullest': [{ on, message: 'noRoom' }],
+    'fail-same-requests-other-rules': [
+      { on, message: 'noRoom' },
+      {
+        on,
+        message: 'pinned',
+        text: 'has 2 Pods that cannot move to another Node after a Node failure: shop/b-selector, shop/c-affinity',
+      },
+    ],
   },
   notApplicable: ['na-one-node', 'na-cluster-alone', 'na-no-ready-node'],
   options: {
+    'fail-two-fullest': { lostNodes: 2 },
+    'pass-two-at-a-time': { lostNodes: 2 },
     'fail-two-at-a-time': { lostNodes: 2 },
     'fail-low-priority-counts': { ignoreBelowPriority: -2_147_483_648 },
     'fail-autoscaler-not-ready': { assumeAutoscaler: true },

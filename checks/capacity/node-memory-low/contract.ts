@@ -8,10 +8,13 @@ const on = 'Node worker-1';
 export default defineContract(check, {
   pass: ['pass-enough'],
   fail: {
-    'fail-low': [{ on, message: 'low', text: 'has only 512Mi of 8Gi memory available' }],
+    'fail-low': [{ on, message: 'low', text: 'has only 768Mi of 8Gi memory available' }],
   },
   notApplicable: ['na-not-ready'],
-  inconclusive: ['inconclusive-not-reported'],
-  options: { 'fail-low': atOnce },
+  inconclusive: ['inconclusive-not-reported', 'inconclusive-low-once'],
+  options: {
+    'inconclusive-not-reported': atOnce,
+    'fail-low': atOnce,
+  },
   noScenario: 'The Nodes of kind share the memory of the machine, which other programs need.',
 });

@@ -26,8 +26,7 @@ export default defineCheck({
     },
     nearlyFull: 'has {used} of at most {most} Pods, and no other Node has more room',
   },
-  repair:
-    'Add a Node. Or raise maxPods in the kubelet configuration, if the Node has an IP address for each further Pod.',
+  repair: 'Add a Node. Or raise maxPods in the kubelet configuration, if the Node has enough Pod IP addresses.',
 
   examine(node, { cannotTell, derive, options, report, skip }) {
     if (!acceptsPods(node)) return skip('is not schedulable for ordinary Pods');

@@ -10,6 +10,7 @@ export default defineContract(check, {
     'pass-finished-pod',
     'pass-pod-lacks-memory',
     'pass-about-to-be-scheduled',
+    'pass-at-ratio',
   ],
   fail: {
     'fail-pod-waits': [{ on, message: 'full', text: 'has 2 of at most 2 Pods, and 1 Pod is Pending (Too many pods)' }],
@@ -19,7 +20,14 @@ export default defineContract(check, {
       { on: 'Node worker-2', message: 'nearlyFull' },
     ],
   },
-  notApplicable: ['na-cordoned', 'na-not-ready', 'na-being-deleted'],
+  notApplicable: ['na-cordoned', 'na-not-ready', 'na-being-deleted', 'na-tainted'],
   inconclusive: ['inconclusive-no-allocatable'],
-  healthyWithout: { 'Pod spec.nodeName': 'a Pod without a Node uses no slot' },
+  healthyWithout: {
+    'Node spec.(taints[])': 'an empty Node without the taint has room for the Pods',
+    'Node spec.unschedulable': 'an empty Node that is not cordoned has room for the Pods',
+    'Node metadata.deletionTimestamp': 'an empty Node that is not being deleted has room for the Pods',
+    'Node status.conditions.**': 'an empty Node that does not report NotReady has room for the Pods',
+    'Pod spec.nodeName': 'a Pod without a Node uses no slot',
+  },
+  options: { 'pass-at-ratio': { maxRatio: 0.5 } },
 });

@@ -71,6 +71,8 @@ export default defineContract(check, {
     'inconclusive-no-quantity',
     'inconclusive-daemon-set-without-status',
     'inconclusive-events-not-recorded',
+    'inconclusive-limit-no-quantity',
+    'inconclusive-changed-just-now',
   ],
   options: { 'pass-higher-ratio': { warnRatio: 0.95 } },
   healthyWithout: {

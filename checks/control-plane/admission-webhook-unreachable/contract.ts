@@ -76,7 +76,13 @@ export default defineContract(check, {
       },
     ],
     'fail-second-call-of-a-message': [{ on, message: 'blocks' }],
-    'fail-service-missing-and-ca-expired': [{ on, message: 'blocks' }],
+    'fail-service-missing-and-ca-expired': [
+      {
+        on,
+        message: 'blocks',
+        text: 'webhook rules.shop.example.com blocks matching requests: Service shop/rules does not exist; the certificates in its caBundle expired at 2025-12-01T00:00:00Z',
+      },
+    ],
     'fail-call-failed': [
       {
         on,
@@ -111,6 +117,11 @@ export default defineContract(check, {
     ],
     'fail-second-webhook': [{ on, message: 'blocks' }],
     'fail-webhook-left-behind': [{ on: 'ValidatingWebhookConfiguration image-policy', message: 'blocks' }],
+    'fail-vital-subresources': [
+      { on, message: 'blocksSystem' },
+      { on, message: 'blocksSystem' },
+      { on, message: 'blocksSystem' },
+    ],
   },
   notApplicable: ['na-no-webhooks', 'na-no-rules'],
   inconclusive: ['inconclusive-names-nothing'],
@@ -119,7 +130,6 @@ export default defineContract(check, {
     'Pod metadata.annotations': 'an API server that is not a static Pod is not visible, and may route to endpoints',
     'Pod metadata.annotations.kubernetes.io/config.mirror':
       'an API server that is not a static Pod is not visible, and may route to endpoints',
-    'Pod spec.(containers[])': 'an API server whose flags are not visible may route to endpoints',
     'ValidatingWebhookConfiguration webhooks': 'without webhooks nothing is called',
     'ValidatingWebhookConfiguration webhooks[]': 'a webhook that is not there is not called',
     'ValidatingWebhookConfiguration webhooks[].rules': 'a webhook without rules is never called',

@@ -33,10 +33,16 @@ export default defineContract(check, {
       {
         on,
         message: 'everyWorkerWaits',
-        text: 'has no active cloud-controller-manager, so no worker Node accepts Pods (2 Nodes with the taint node.cloudprovider.kubernetes.io/uninitialized): Pod kube-system/lab-cloud-controller-manager-1 is Pending, Ready unknown',
+        text: 'has no active cloud-controller-manager, so no worker Node accepts Pods (2 Nodes with the taint node.cloudprovider.kubernetes.io/uninitialized): Pod kube-system/lab-cloud-controller-manager-1 is Pending, Ready False',
       },
     ],
-    'fail-its-workload-has-no-pod': [{ on, message: 'everyWorkerWaits' }],
+    'fail-its-workload-has-no-pod': [
+      {
+        on,
+        message: 'everyWorkerWaits',
+        text: 'has no active cloud-controller-manager, so no worker Node accepts Pods (1 Node with the taint node.cloudprovider.kubernetes.io/uninitialized): DaemonSet kube-system/lab-cloud-controller-manager has no Pod',
+      },
+    ],
     'fail-lease-stale': [
       {
         on,
@@ -55,8 +61,9 @@ export default defineContract(check, {
     'inconclusive-between-two-crashes',
     'inconclusive-age-not-known',
     'inconclusive-command-line-unknown',
+    'inconclusive-lease-released',
   ],
-  options: { 'pass-other-names': { names: ['lab-ccm'] } },
+  options: { 'pass-other-names': { names: ['lab-ccm', 'cloud-controller-manager'] } },
   healthyWithout: {
     'Node spec.(taints[])': 'a Node without the taint is initialized',
     'Node spec.taints[].key': 'a taint without the key is another taint',

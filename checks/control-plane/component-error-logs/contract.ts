@@ -8,8 +8,14 @@ export default defineContract(check, {
   fail: {
     'fail-certificate-expired': [{ on, message: 'noAccess', text: 'cannot use the API server: Unauthorized' }],
     'fail-not-ready': [{ on, message: 'noAccess' }],
+    'fail-just-beyond-grace': [{ on, message: 'noAccess' }],
   },
   notApplicable: ['na-works', 'na-no-lease', 'na-crashed', 'na-other-component'],
-  inconclusive: ['inconclusive-not-recorded', 'inconclusive-no-times', 'inconclusive-no-state'],
+  inconclusive: [
+    'inconclusive-not-recorded',
+    'inconclusive-no-times',
+    'inconclusive-no-state',
+    'inconclusive-within-grace',
+  ],
   healthyWithout: { 'Pod metadata.annotations.**': 'only the mirror annotation marks a static Pod' },
 });

@@ -6,7 +6,13 @@ const on = 'Node cp-1';
 const atOnce = { grace: '0s' };
 
 export default defineContract(check, {
-  pass: ['pass-all-run', 'pass-external-etcd', 'pass-etcd-on-other-nodes'],
+  pass: [
+    'pass-all-run',
+    'pass-external-etcd',
+    'pass-etcd-on-other-nodes',
+    'pass-etcd-as-unit',
+    'pass-no-etcd-and-no-flags',
+  ],
   fail: {
     'fail-scheduler-missing': [
       {
@@ -25,10 +31,19 @@ export default defineContract(check, {
     'fail-nothing-runs': [
       { on, message: 'none', text: 'runs no component of the control plane, although other control plane Nodes do' },
     ],
+    'fail-api-server-missing': [{ on, message: 'missingEverywhere' }],
+    'fail-etcd-missing-at-localhost': [
+      { on, message: 'missing' },
+      { on: 'Node cp-2', message: 'missing' },
+    ],
   },
   notApplicable: ['na-no-static-pods', 'na-worker', 'na-not-ready'],
-  inconclusive: ['inconclusive-just-vanished', 'inconclusive-node-silent'],
+  inconclusive: ['inconclusive-just-vanished', 'inconclusive-node-silent', 'inconclusive-no-command-line'],
   options: {
+    'fail-etcd-missing-at-localhost': atOnce,
+    'fail-api-server-missing': atOnce,
+    'inconclusive-no-command-line': atOnce,
+    'inconclusive-node-silent': atOnce,
     'fail-scheduler-missing': atOnce,
     'fail-one-of-two': atOnce,
     'fail-etcd-missing': atOnce,

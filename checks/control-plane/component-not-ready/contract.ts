@@ -59,13 +59,19 @@ export default defineContract(check, {
       {
         on,
         message: 'restarts',
-        text: 'container kube-scheduler has restarted 6 times; it last terminated at 2026-01-01T11:30:00Z with exit code 1',
+        text: 'container kube-scheduler has restarted 4 times; it last terminated at 2026-01-01T11:01:00Z with exit code 1',
       },
     ],
     'fail-restarts-twice-allowed-one': [{ on, message: 'restarts' }],
     'fail-on-a-lost-node': [{ on, message: 'notReady' }],
     'fail-scheduler-kubeconfig-missing': [
       { on: 'Pod kube-system/kube-scheduler-kind-control-plane', message: 'noneReady' },
+    ],
+    'fail-stuck-beside-a-ready-condition': [{ on, message: 'noneReady' }],
+    'fail-other-proxies': [
+      { on: 'Pod kube-system/haproxy-cp-1', message: 'noneReady' },
+      { on: 'Pod kube-system/kube-vip-cp-1', message: 'noneReady' },
+      { on: 'Pod kube-system/keepalived-cp-1', message: 'noneReady' },
     ],
   },
   notApplicable: [
@@ -83,6 +89,7 @@ export default defineContract(check, {
     'inconclusive-container-not-reported',
   ],
   options: {
+    'fail-stuck-beside-a-ready-condition': { grace: '0s' },
     'fail-restarts-twice-allowed-one': { maxRestarts: 1 },
     'pass-restarted-more-than-a-longer-window': { window: '30m' },
   },

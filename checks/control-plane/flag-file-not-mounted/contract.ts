@@ -15,7 +15,20 @@ export default defineContract(check, {
       },
     ],
     'fail-two-words': [{ on, message: 'notMounted' }],
-    'fail-no-mounts': [{ on, message: 'notMounted' }],
+    'fail-no-mounts': [
+      {
+        on,
+        message: 'notMounted',
+        text: 'is not Ready, and does not mount the files in these flags: --kubeconfig=/etc/kubernetes/controller-manager.conf, --client-ca-file=/etc/kubernetes/pki/ca.crt',
+      },
+    ],
+    'fail-api-server-flags': [
+      {
+        on: 'Pod kube-system/kube-apiserver-cp-1',
+        message: 'notMounted',
+        text: 'is not Ready, and does not mount the files in these flags: --etcd-cafile=/pki/ca, --etcd-certfile=/pki/crt, --etcd-keyfile=/pki/key, --authentication-config=/auth.yaml, --kubelet-client-certificate=/pki/crt, --kubelet-client-key=/pki/key, --kubelet-certificate-authority=/pki/ca',
+      },
+    ],
   },
   notApplicable: ['na-no-static-pod', 'na-being-deleted'],
   inconclusive: ['inconclusive-no-command'],

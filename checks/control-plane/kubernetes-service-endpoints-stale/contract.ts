@@ -18,11 +18,16 @@ export default defineContract(check, {
     'fail-no-endpoint': [{ on, message: 'none', text: 'has no ready endpoint, so Pods cannot reach the API server' }],
   },
   notApplicable: ['na-other-service', 'na-managed', 'na-address-not-set', 'na-address-by-variable'],
-  inconclusive: ['inconclusive-flags-unknown', 'inconclusive-just-changed'],
+  inconclusive: [
+    'inconclusive-flags-unknown',
+    'inconclusive-just-changed',
+    'inconclusive-server-just-ready',
+    'inconclusive-no-ready-condition',
+  ],
   options: {
+    'inconclusive-no-ready-condition': atOnce,
     'fail-no-server-there': atOnce,
     'fail-server-not-ready': atOnce,
-    'fail-server-left-out': atOnce,
     'fail-no-endpoint': atOnce,
   },
   healthyWithout: {

@@ -11,6 +11,7 @@ export default defineContract(check, {
     'pass-rolling-upgrade',
     'pass-few-since-yesterday',
     'pass-more-are-allowed',
+    'pass-unchanged-since-yesterday',
   ],
   fail: {
     'fail-flapping': [
@@ -57,6 +58,7 @@ export default defineContract(check, {
     'inconclusive-some-in-a-month',
     'inconclusive-recorded-just-now',
     'inconclusive-unreadable-time',
+    'inconclusive-just-below-average',
   ],
   options: { 'pass-more-are-allowed': { maxTransitions: 7 } },
   healthyWithout: {

@@ -32,7 +32,7 @@ export default defineContract(check, {
       {
         on,
         message: 'notSeen',
-        text: 'is stuck in Terminating since 2026-01-01T11:40:00Z, and the namespace controller has not processed it',
+        text: 'is stuck in Terminating since 2026-01-01T11:49:50Z, and the namespace controller has not processed it',
       },
     ],
   },

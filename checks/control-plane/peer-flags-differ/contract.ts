@@ -4,7 +4,14 @@ import check from './check.ts';
 const on = 'Pod kube-system/kube-apiserver-cp-3';
 
 export default defineContract(check, {
-  pass: ['pass-equal', 'pass-own-addresses', 'pass-all-differ', 'pass-two-etcd-clusters'],
+  pass: [
+    'pass-equal',
+    'pass-own-addresses',
+    'pass-all-differ',
+    'pass-two-etcd-clusters',
+    'pass-no-majority',
+    'pass-single-member-for-events',
+  ],
   fail: {
     'fail-other-file': [
       {
@@ -32,6 +39,11 @@ export default defineContract(check, {
         message: 'added',
         text: 'sets --audit-policy-file to /etc/kubernetes/audit.yaml, but none of its 2 peers sets this flag',
       },
+    ],
+    'fail-many-flags-added': Array.from({ length: 11 }, () => ({ on, message: 'added' })),
+    'fail-controller-manager': [
+      { on: 'Pod kube-system/kube-controller-manager-cp-3', message: 'differs' },
+      { on: 'Pod kube-system/kube-controller-manager-cp-3', message: 'differs' },
     ],
   },
   notApplicable: ['na-two-members', 'na-no-static-pod'],

@@ -64,10 +64,14 @@ export default defineContract(check, {
     'fail-without-label': [{ on: manager, ...gone }],
     'fail-beside-a-sidecar': [{ on: manager, ...gone }],
     'fail-removed-flag': [{ on: 'Pod kube-system/kube-controller-manager-kind-control-plane', message: 'gone' }],
+    'fail-admission-control': [{ on: server, ...gone }],
   },
   notApplicable: ['na-etcd', 'na-cloud-controller-manager', 'na-no-static-pod'],
   inconclusive: ['inconclusive-no-version', 'inconclusive-no-command-line'],
-  options: { 'fail-own-row': { table: ['kube-apiserver flag goaway-chance 34'] } },
+  options: {
+    'pass-value-like-a-flag': { table: ['kube-controller-manager gate leader-elect 30'] },
+    'fail-own-row': { table: ['kube-apiserver flag goaway-chance 34'] },
+  },
   settings: {
     'fail-upgrade-planned': { targetVersion: 'v1.33.0' },
     'fail-target-and-no-tag': { targetVersion: 'v1.34.0' },

@@ -42,7 +42,7 @@ export default defineContract(check, {
     'fail-gates-are-gone': [{ on: lease, message: 'notConsidered' }],
     'fail-scheduler-kubeconfig-missing': [{ on: 'Lease kube-system/kube-scheduler', message: 'noHolder' }],
   },
-  notApplicable: ['na-no-leader-election'],
+  notApplicable: ['na-no-leader-election', 'na-leader-election-off'],
   inconclusive: [
     'inconclusive-elects-and-no-lease',
     'inconclusive-just-stale',
@@ -51,6 +51,7 @@ export default defineContract(check, {
     'inconclusive-only-pod-of-other-scheduler',
     'inconclusive-pod-created-just-now',
     'inconclusive-unreadable-time',
+    'inconclusive-flags-unknown',
   ],
   options: { 'pass-longer-age': { maxAge: '2m' } },
 });

@@ -28,6 +28,10 @@ export default defineContract(check, {
         text: 'has etcd.yaml.bak among its static Pod manifests, and the kubelet may start this copy',
       },
     ],
+    'fail-path-unreadable-and-json-copy': [
+      { on, message: 'unreadable' },
+      { on, message: 'copies' },
+    ],
   },
   notApplicable: ['na-no-manifests', 'na-worker', 'na-no-machine'],
   inconclusive: ['inconclusive-no-machine', 'inconclusive-not-recorded', 'inconclusive-no-config'],

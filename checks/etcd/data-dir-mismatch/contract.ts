@@ -10,6 +10,7 @@ export default defineContract(check, {
     'pass-flag-and-mount-changed',
     'pass-below-the-mount',
     'pass-one-dash',
+    'pass-started-by-script',
   ],
   fail: {
     'fail-only-the-flag-changed': [
@@ -31,6 +32,7 @@ export default defineContract(check, {
     'fail-relative': [{ on, message: 'elsewhere' }],
     'fail-begins-alike': [{ on, message: 'elsewhere' }],
     'fail-etcd-data-dir-moved': [{ on: 'Pod kube-system/etcd-kind-control-plane3', message: 'elsewhere' }],
+    'fail-only-args': [{ on, message: 'unset' }],
   },
   notApplicable: [
     'na-no-static-pod',

@@ -4,7 +4,14 @@ import check from './check.ts';
 const on = 'Pod kube-system/etcd-cp-1';
 
 export default defineContract(check, {
-  pass: ['pass-kubeadm', 'pass-all-addresses', 'pass-host-names', 'pass-shell-variables', 'pass-renamed-after-start'],
+  pass: [
+    'pass-kubeadm',
+    'pass-all-addresses',
+    'pass-host-names',
+    'pass-shell-variables',
+    'pass-renamed-after-start',
+    'pass-unusual-flags',
+  ],
   fail: {
     'fail-slashes-missing': [
       {
@@ -12,7 +19,7 @@ export default defineContract(check, {
         message: 'malformed',
         text: 'sets --advertise-client-urls to https:10.0.0.1:2379, which is not a URL such as https://10.0.0.1:2379',
         evidence: [
-          '--advertise-client-urls=https:10.0.0.1:2379',
+          '--advertise-client-urls=https:10.0.0.1:2379,https://192.0.2.1:2379',
           '--initial-advertise-peer-urls=https://10.0.0.1:2380',
           '--listen-client-urls=https://127.0.0.1:2379,https://10.0.0.1:2379',
           '--listen-peer-urls=https://10.0.0.1:2380',

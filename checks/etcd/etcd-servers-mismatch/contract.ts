@@ -29,6 +29,10 @@ export default defineContract(check, {
         text: 'lacks the etcd member https://10.0.1.3:2379 in --etcd-servers, so it cannot fail over to that member',
       },
     ],
+    'fail-loopback-names': [
+      { on, message: 'noMember' },
+      { on, message: 'noMember' },
+    ],
   },
   notApplicable: ['na-other-component', 'na-no-flag', 'na-members-unknown', 'na-urls-unknown'],
   healthyWithout: {
@@ -38,6 +42,8 @@ export default defineContract(check, {
   },
   inconclusive: ['inconclusive-node-silent', 'inconclusive-just-now'],
   options: {
+    'fail-loopback-names': atOnce,
+    'inconclusive-node-silent': atOnce,
     'fail-port': atOnce,
     'fail-no-local-member': atOnce,
     'fail-scheme': atOnce,

@@ -7,8 +7,9 @@ export default defineContract(check, {
     'fail-five': [
       { on: 'Cluster cluster', message: 'frequent', text: 'has had 5 etcd leader changes since 2026-01-01T11:50:00Z' },
     ],
+    'fail-four': [{ on: 'Cluster cluster', message: 'frequent' }],
   },
-  notApplicable: ['na-managed'],
+  notApplicable: ['na-managed', 'na-no-live-member'],
   inconclusive: ['inconclusive-no-times'],
   healthyWithout: {
     'Pod metadata.(annotations.kubernetes.io/config.mirror)': 'only static Pods are components of the control plane',

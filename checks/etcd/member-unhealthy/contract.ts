@@ -51,7 +51,7 @@ export default defineContract(check, {
       {
         on,
         message: 'restarts',
-        text: 'container etcd has restarted 6 times; it last terminated at 2026-01-01T11:30:00Z with exit code 2',
+        text: 'container etcd has restarted 4 times; it last terminated at 2026-01-01T11:01:00Z with exit code 2',
       },
     ],
     'fail-one-restart-allowed': [{ on, message: 'restarts' }],

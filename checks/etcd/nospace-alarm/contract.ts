@@ -11,7 +11,7 @@ export default defineContract(check, {
     ],
   },
   notApplicable: ['na-managed'],
-  inconclusive: ['inconclusive-not-recorded', 'inconclusive-not-ready'],
+  inconclusive: ['inconclusive-not-recorded', 'inconclusive-not-ready', 'inconclusive-member-silent'],
   healthyWithout: {
     'Pod metadata.**': 'a managed control plane has no Pods of etcd',
     'Document json[].Status.(errors[])': 'a member without an alarm lists no errors',

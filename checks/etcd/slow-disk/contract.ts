@@ -4,12 +4,14 @@ import check from './check.ts';
 const on = 'Cluster cluster';
 
 export default defineContract(check, {
-  pass: ['pass-fast'],
+  pass: ['pass-fast', 'pass-at-thresholds'],
   fail: {
     'fail-slow': [
+      { on, message: 'slow', text: 'has a slow etcd: p99 write latency is about 0.6 s since the API server started' },
+    ],
+    'fail-very-slow': [
       { on, message: 'slow', text: 'has a slow etcd: p99 write latency is about 1 s since the API server started' },
     ],
-    'fail-very-slow': [{ on, message: 'slow' }],
   },
   notApplicable: ['na-few'],
   inconclusive: ['inconclusive-no-times', 'inconclusive-not-recorded'],

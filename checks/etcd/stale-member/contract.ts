@@ -13,7 +13,13 @@ export default defineContract(check, {
         text: 'has etcd member cp-2 at 10.0.0.2 without a Node; the member still counts for the quorum',
       },
     ],
-    'fail-never-started': [{ on, message: 'stale' }],
+    'fail-never-started': [
+      {
+        on,
+        message: 'stale',
+        text: 'has etcd member (never started) at 10.0.0.3 without a Node; the member still counts for the quorum',
+      },
+    ],
   },
   notApplicable: ['na-managed'],
   inconclusive: ['inconclusive-not-recorded', 'inconclusive-not-ready'],

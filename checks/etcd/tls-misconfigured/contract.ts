@@ -4,7 +4,14 @@ import check from './check.ts';
 const on = 'Pod kube-system/etcd-cp-1';
 
 export default defineContract(check, {
-  pass: ['pass-kubeadm', 'pass-only-local', 'pass-shell-variables', 'pass-api-server', 'pass-api-server-ready'],
+  pass: [
+    'pass-kubeadm',
+    'pass-only-local',
+    'pass-shell-variables',
+    'pass-api-server',
+    'pass-api-server-ready',
+    'pass-auto-tls',
+  ],
   fail: {
     'fail-no-tls': [{ on, message: 'plain', text: 'serves clients without TLS at http://0.0.0.0:2379' }],
     'fail-no-authority': [
@@ -24,6 +31,10 @@ export default defineContract(check, {
         message: 'noCertificate',
         text: 'is not Ready, and has no client certificate for etcd: --etcd-certfile is not set',
       },
+    ],
+    'fail-half-of-a-pair': [
+      { on, message: 'incomplete' },
+      { on: 'Pod kube-system/kube-apiserver-cp-1', message: 'noCertificate' },
     ],
   },
   notApplicable: ['na-configuration-file', 'na-scheduler'],
