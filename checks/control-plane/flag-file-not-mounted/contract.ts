@@ -10,17 +10,31 @@ export default defineContract(check, {
       {
         on,
         message: 'notMounted',
-        text: 'is not Ready, and does not mount what its flags name: --client-ca-file=/etc/kubernetes/pkii/ca.crt',
+        text: 'is not Ready, and does not mount the files in these flags: --client-ca-file=/etc/kubernetes/pkii/ca.crt',
+        evidence: ['mounts /etc/kubernetes/pki', 'mounts /etc/kubernetes/controller-manager.conf'],
       },
     ],
     'fail-two-words': [{ on, message: 'notMounted' }],
-    'fail-no-mounts': [{ on, message: 'notMounted' }],
+    'fail-no-mounts': [
+      {
+        on,
+        message: 'notMounted',
+        text: 'is not Ready, and does not mount the files in these flags: --kubeconfig=/etc/kubernetes/controller-manager.conf, --client-ca-file=/etc/kubernetes/pki/ca.crt',
+      },
+    ],
+    'fail-api-server-flags': [
+      {
+        on: 'Pod kube-system/kube-apiserver-cp-1',
+        message: 'notMounted',
+        text: 'is not Ready, and does not mount the files in these flags: --etcd-cafile=/pki/ca, --etcd-certfile=/pki/crt, --etcd-keyfile=/pki/key, --authentication-config=/auth.yaml, --kubelet-client-certificate=/pki/crt, --kubelet-client-key=/pki/key, --kubelet-certificate-authority=/pki/ca',
+      },
+    ],
   },
   notApplicable: ['na-no-static-pod', 'na-being-deleted'],
   inconclusive: ['inconclusive-no-command'],
   healthyWithout: {
-    'Pod metadata.annotations.**': 'the annotation says that a Pod is static',
-    'Pod metadata.annotations': 'the annotation says that a Pod is static',
+    'Pod metadata.annotations.**': 'only the mirror annotation marks a static Pod',
+    'Pod metadata.annotations': 'only the mirror annotation marks a static Pod',
     'Pod spec.containers[].command[]': 'without the flag, the component needs no file',
   },
 });

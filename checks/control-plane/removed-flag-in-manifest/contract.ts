@@ -23,12 +23,13 @@ export default defineContract(check, {
       {
         on: manager,
         ...gone,
-        text: 'sets flag --pod-eviction-timeout, which kube-controller-manager v1.34 does not have any more',
+        text: 'sets flag --pod-eviction-timeout, which kube-controller-manager v1.34 no longer supports',
+        evidence: ['kubeadm-config names flag --pod-eviction-timeout too: an upgrade would restore it'],
       },
     ],
     'fail-flag-alone': [{ on: manager, ...gone }],
     'fail-underscores-in-a-script': [
-      { on: server, ...gone, text: 'sets flag --insecure-port, which kube-apiserver v1.34 does not have any more' },
+      { on: server, ...gone, text: 'sets flag --insecure-port, which kube-apiserver v1.34 no longer supports' },
     ],
     'fail-log-flags': [
       { on: 'Pod kube-system/kube-scheduler-cp-1', ...gone },
@@ -38,7 +39,7 @@ export default defineContract(check, {
       {
         on: server,
         ...gone,
-        text: 'sets feature gate EphemeralContainers, which kube-apiserver v1.34 does not have any more',
+        text: 'sets feature gate EphemeralContainers, which kube-apiserver v1.34 no longer supports',
       },
     ],
     'fail-feature-gate-gone-since-1-29': [{ on: server, ...gone }],
@@ -47,7 +48,7 @@ export default defineContract(check, {
       {
         on: server,
         ...gone,
-        text: 'sets admission plugin PodSecurityPolicy, which kube-apiserver v1.34 does not have any more',
+        text: 'sets admission plugin PodSecurityPolicy, which kube-apiserver v1.34 no longer supports',
       },
     ],
     'fail-plugin-disabled': [{ on: server, ...gone }],
@@ -55,7 +56,7 @@ export default defineContract(check, {
       {
         on: server,
         message: 'willBeGone',
-        text: 'sets flag --cloud-provider, which kube-apiserver will not have any more in v1.33',
+        text: 'sets flag --cloud-provider, which kube-apiserver will no longer support in v1.33',
       },
     ],
     'fail-target-and-no-tag': [{ on: manager, message: 'willBeGone' }],
@@ -63,19 +64,22 @@ export default defineContract(check, {
     'fail-without-label': [{ on: manager, ...gone }],
     'fail-beside-a-sidecar': [{ on: manager, ...gone }],
     'fail-removed-flag': [{ on: 'Pod kube-system/kube-controller-manager-kind-control-plane', message: 'gone' }],
+    'fail-admission-control': [{ on: server, ...gone }],
   },
   notApplicable: ['na-etcd', 'na-cloud-controller-manager', 'na-no-static-pod'],
   inconclusive: ['inconclusive-no-version', 'inconclusive-no-command-line'],
-  options: { 'fail-own-row': { table: ['kube-apiserver flag goaway-chance 34'] } },
+  options: {
+    'pass-value-like-a-flag': { table: ['kube-controller-manager gate leader-elect 30'] },
+    'fail-own-row': { table: ['kube-apiserver flag goaway-chance 34'] },
+  },
   settings: {
     'fail-upgrade-planned': { targetVersion: 'v1.33.0' },
     'fail-target-and-no-tag': { targetVersion: 'v1.34.0' },
     'pass-upgrade-before-the-removal': { targetVersion: 'v1.32.0' },
   },
   healthyWithout: {
-    'Pod metadata.annotations': 'a Pod that mirrors nothing is no static Pod, whatever its name',
-    'Pod metadata.annotations.kubernetes.io/config.mirror':
-      'a Pod that mirrors nothing is no static Pod, whatever its name',
+    'Pod metadata.annotations': 'a Pod without the mirror annotation is not a static Pod',
+    'Pod metadata.annotations.kubernetes.io/config.mirror': 'a Pod without the mirror annotation is not a static Pod',
     'Pod spec.containers[].command[]': 'without the flag nothing is wrong',
     'Pod spec.containers[].args[]': 'without the flag nothing is wrong',
   },

@@ -3,8 +3,13 @@ import check from './check.ts';
 
 export default defineContract(check, {
   pass: ['pass-steady', 'pass-long-ago', 'pass-three', 'pass-outside-of-sample'],
-  fail: { 'fail-five': [{ on: 'Cluster cluster', message: 'frequent' }] },
-  notApplicable: ['na-managed'],
+  fail: {
+    'fail-five': [
+      { on: 'Cluster cluster', message: 'frequent', text: 'has had 5 etcd leader changes since 2026-01-01T11:50:00Z' },
+    ],
+    'fail-four': [{ on: 'Cluster cluster', message: 'frequent' }],
+  },
+  notApplicable: ['na-managed', 'na-no-live-member'],
   inconclusive: ['inconclusive-no-times'],
   healthyWithout: {
     'Pod metadata.(annotations.kubernetes.io/config.mirror)': 'only static Pods are components of the control plane',

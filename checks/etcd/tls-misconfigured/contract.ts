@@ -4,23 +4,26 @@ import check from './check.ts';
 const on = 'Pod kube-system/etcd-cp-1';
 
 export default defineContract(check, {
-  pass: ['pass-kubeadm', 'pass-only-local', 'pass-shell-variables', 'pass-api-server', 'pass-api-server-ready'],
+  pass: [
+    'pass-kubeadm',
+    'pass-only-local',
+    'pass-shell-variables',
+    'pass-api-server',
+    'pass-api-server-ready',
+    'pass-auto-tls',
+  ],
   fail: {
     'fail-no-tls': [{ on, message: 'plain', text: 'serves clients without TLS at http://0.0.0.0:2379' }],
     'fail-no-authority': [
       {
         on,
         message: 'anyone',
-        text: 'serves clients at https://10.0.0.1:2379 and accepts any certificate or none: --trusted-ca-file is not set',
+        text: 'serves clients at https://10.0.0.1:2379 without verifying client certificates: --trusted-ca-file is not set',
       },
     ],
     'fail-no-authority-for-members': [{ on, message: 'anyone' }],
     'fail-no-key': [
-      {
-        on,
-        message: 'incomplete',
-        text: 'cannot serve other members at https://10.0.0.1:2380: --peer-key-file is not set',
-      },
+      { on, message: 'incomplete', text: 'cannot serve peers at https://10.0.0.1:2380: --peer-key-file is not set' },
     ],
     'fail-api-server-without-certificate': [
       {
@@ -29,11 +32,15 @@ export default defineContract(check, {
         text: 'is not Ready, and has no client certificate for etcd: --etcd-certfile is not set',
       },
     ],
+    'fail-half-of-a-pair': [
+      { on, message: 'incomplete' },
+      { on: 'Pod kube-system/kube-apiserver-cp-1', message: 'noCertificate' },
+    ],
   },
   notApplicable: ['na-configuration-file', 'na-scheduler'],
   inconclusive: ['inconclusive-no-command-line'],
   healthyWithout: {
-    'Pod metadata.annotations.**': 'the annotation says that a Pod is static',
+    'Pod metadata.annotations.**': 'only the mirror annotation marks a static Pod',
     'Pod spec.containers[].command[]': 'without an address, etcd listens only on its own machine',
   },
 });
