@@ -54,6 +54,7 @@ export function webhookBackend(
 function callsClusterAddresses({ derive }: Pick<Reader<typeof Pod>, 'derive'>): boolean {
   const servers = derive(staticComponents).get('kube-apiserver') ?? [];
   return (
-    servers.length > 0 && servers.every(pod => (flagsOf(pod)?.get('enable-aggregator-routing') ?? 'false') === 'false')
+    servers.some(({ spec }) => spec?.containers?.length) &&
+    servers.every(pod => (flagsOf(pod)?.get('enable-aggregator-routing') ?? 'false') === 'false')
   );
 }

@@ -126,6 +126,7 @@ export default defineContract(check, {
   notApplicable: ['na-no-webhooks', 'na-no-rules'],
   inconclusive: ['inconclusive-names-nothing'],
   healthyWithout: {
+    'Pod spec.(containers[])': 'an API server whose flags are not seen may route to endpoints',
     'Service spec.clusterIP': 'a Service has a ClusterIP unless the field is None',
     'Pod metadata.annotations': 'an API server that is not a static Pod is not visible, and may route to endpoints',
     'Pod metadata.annotations.kubernetes.io/config.mirror':
