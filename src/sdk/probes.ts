@@ -7,7 +7,7 @@ import { type Container, type ContainerStatus, containerStatuses, podEvents } fr
 import type { Reader } from './reader.ts';
 import { describeEnd } from './restarts.ts';
 import { excerpt } from './text.ts';
-import { eventTimes } from './time.ts';
+import { countWithin, earliest, eventTimes } from './time.ts';
 
 /**
  * A container that the kubelet kills if a probe fails. `status` is undefined if the Pod does not report the container.
@@ -53,7 +53,7 @@ function actionOf({ httpGet, tcpSocket, grpc, exec }: Probe): string {
   return exec ? 'a command' : 'no action';
 }
 
-/** Lines of evidence: the probes of a Pod, how its containers last ended, and the latest probe failures. */
+/** Lines of evidence: the probes of a Pod, how its containers last terminated, and the latest probe failures. */
 export function* linesOfProbes(pod: Pod, { derive }: Pick<Reader<typeof Event>, 'derive'>): Generator<string> {
   yield `on Node ${pod.spec?.nodeName}`;
   for (const { container, status } of probedContainers(pod)) {
@@ -83,7 +83,7 @@ export interface ProbeEvent {
   readonly count: number;
   /** RFC 3339. Undefined: the event has no time. */
   readonly first: string | undefined;
-  /** RFC 3339. Undefined: the event has no time, or happened several times and says only when it began. */
+  /** RFC 3339. Undefined: the event has no time, or happened several times and reports only when it began. */
   readonly last: string | undefined;
   readonly message: string;
 }
@@ -113,6 +113,27 @@ export const probeEvents = (reader: Reader<typeof Event>): { readonly of: (pod: 
         .toSorted((a, b) => Date.parse(a.last ?? '') - Date.parse(b.last ?? '')),
   };
 };
+
+/** Some events about a probe, and how often they happened. */
+export interface ProbeEventCount {
+  readonly events: readonly ProbeEvent[];
+  /** The estimated repetitions within the window. See `countWithin`. */
+  readonly count: number;
+  /** The time of the first event (RFC 3339). Undefined: no event has a time. */
+  readonly since: string | undefined;
+}
+
+/** Counts the kills and the failures among the events of one probe, within `window` milliseconds. */
+export function countProbeEvents(
+  ofProbe: readonly ProbeEvent[],
+  window: number,
+): { readonly kills: ProbeEventCount; readonly failures: ProbeEventCount } {
+  const countOf = (about: ProbeEvent['about']): ProbeEventCount => {
+    const events = ofProbe.filter(event => event.about === about);
+    return { events, count: countWithin(events, window), since: earliest(events.flatMap(({ first }) => first ?? [])) };
+  };
+  return { kills: countOf('kill'), failures: countOf('failure') };
+}
 
 /** Parses an event about a startup or liveness probe. Any other event gives an empty list. */
 function probeEventOf(event: Event): readonly ProbeEvent[] {

@@ -13,7 +13,7 @@ import { livenessOf } from './facts.ts';
 
 export default defineCheck({
   version: 2,
-  title: 'No container fails its liveness probe again and again',
+  title: 'No container fails its liveness probe repeatedly',
   severity: 'medium',
   profile: 'workloads',
   reference:
@@ -22,17 +22,17 @@ export default defineCheck({
   ignores: ['finished', 'being-deleted'],
   reads: [Event],
   options: {
-    window: { description: 'How far failures are looked back for', type: 'string', format: 'duration', default: '1h' },
+    window: { description: 'Older probe failures do not count', type: 'string', format: 'duration', default: '1h' },
     minFailures: { description: 'Failures that count without a restart', type: 'integer', minimum: 1, default: 3 },
   },
   messages: {
     killed: 'container {container} was restarted {times} within {window}, because its liveness probe failed',
     killedOften: {
-      text: 'container {container} keeps being restarted, {times} within {window}, because its liveness probe fails',
+      text: 'container {container} keeps restarting, {times} within {window}, because its liveness probe fails',
       severity: 'high',
     },
     killedNotReady: {
-      text: 'container {container} was restarted {times} within {window}, because its liveness probe failed, and is not ready',
+      text: 'container {container} is not ready, and was restarted {times} within {window}, because its liveness probe failed',
       severity: 'high',
     },
     failing: 'the liveness probe of container {container} failed {times} within {window}, without a restart so far',
@@ -63,7 +63,7 @@ export default defineCheck({
           ({ container, last, probe }) => [name, ''].includes(container) && probe === 'liveness' && isRecent(last),
         );
       const found = livenessOf(status, events, { isRecent, minFailures, window });
-      if (found === 'unknown') cannotTell('how a container ended is not recorded');
+      if (found === 'unknown') cannotTell('the last termination of a container is not reported');
       if (typeof found !== 'object') continue;
       const data = { container: name, times: plural(found.count, 'time'), window: formatDuration(window) };
       report(found.message, data, { key: name, since: found.since });

@@ -17,6 +17,10 @@ export default defineContract(check, {
     'pass-failed-after-restart',
     'pass-earlier-pod',
     'pass-restarted-without-failure',
+    'pass-two-failures',
+    'pass-between-two-crashes',
+    'pass-other-probes-fail',
+    'pass-crashed-after-failure',
   ],
   fail: {
     'fail-killed': [
@@ -24,6 +28,12 @@ export default defineContract(check, {
         on: 'Deployment shop/cart',
         message: 'killed',
         text: 'container cart was restarted 1 time within 1h, because its liveness probe failed',
+        evidence: [
+          'on Node worker-1',
+          'liveness probe of container cart: GET :8080/healthz, every 10s, timeout 1s, 3 failures',
+          'container cart terminated at 2026-01-01T11:40:00Z with exit code 137; Error; SIGKILL: an OOM kill, a failed liveness probe, or killed by hand',
+          '2026-01-01T11:39:55Z (3 times) Liveness probe failed: HTTP probe failed with statuscode: 500',
+        ],
       },
     ],
     'fail-killed-and-clock-of-node-behind': [{ on: 'Deployment shop/cart', message: 'killed' }],
@@ -32,7 +42,7 @@ export default defineContract(check, {
       {
         on,
         message: 'killedOften',
-        text: 'container cart keeps being restarted, 4 times within 1h, because its liveness probe fails',
+        text: 'container cart keeps restarting, 3 times within 1h, because its liveness probe fails',
       },
     ],
     'fail-killed-over-days': [
@@ -46,7 +56,7 @@ export default defineContract(check, {
       {
         on,
         message: 'killedNotReady',
-        text: 'container cart was restarted 1 time within 1h, because its liveness probe failed, and is not ready',
+        text: 'container cart is not ready, and was restarted 1 time within 1h, because its liveness probe failed',
       },
     ],
     'fail-kill-not-recorded': [{ on, message: 'killed' }],
@@ -74,20 +84,23 @@ export default defineContract(check, {
     ],
     'fail-sidecar': [{ on, message: 'killed' }],
     'fail-liveness-failed-once': [{ on: 'Deployment liveness-failed-once/cart', message: 'killed' }],
+    'fail-event-without-time': [{ on, message: 'failing' }],
+    'fail-sigkill-not-recorded': [{ on, message: 'killed' }],
   },
   notApplicable: ['na-deleted', 'na-finished', 'na-no-liveness-probe'],
   inconclusive: ['inconclusive-end-not-recorded', 'inconclusive-no-status-of-container'],
   options: { 'pass-more-failures-allowed': { minFailures: 5 } },
   healthyWithout: {
-    'Pod spec.containers.**': 'a container without a liveness probe is killed by none',
-    'Pod spec.initContainers.**': 'a sidecar without a liveness probe is killed by none',
-    'Event (involvedObject.name)': 'an event that names no Pod says nothing of one',
+    'Pod status.containerStatuses[].state.running.startedAt':
+      'a container without a start time counts as in a crash loop, which has its own check',
+    'Pod spec.containers.**': 'a container without a liveness probe cannot fail that probe',
+    'Pod spec.initContainers.**': 'a sidecar without a liveness probe cannot fail that probe',
+    'Event (involvedObject.name)': 'an event that names no Pod is not about this Pod',
     'Event reason': 'events of other reasons are about something else',
     'Event message':
-      'only the message names the probe: a container is also killed for a deletion, and readiness fails, too',
-    'Pod status.containerStatuses[].restartCount':
-      'unknown counts as many, and a container that often restarted is in a crash loop, which has a check of its own',
-    'Event count': 'not set means once',
+      'only the message names the probe: deletions and readiness probes cause events with the same reasons',
+    'Pod status.containerStatuses[].restartCount': 'an unknown count may mean a crash loop, which has its own check',
+    'Event count': 'an event without a count happened once',
     'Event series.**': 'without a series the event has happened once',
   },
 });

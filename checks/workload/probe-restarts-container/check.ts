@@ -13,7 +13,7 @@ import { killsOf } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'No container is killed by its probes again and again',
+  title: 'No container is killed repeatedly by its startup or liveness probe',
   severity: 'high',
   profile: 'workloads',
   reference:
@@ -23,17 +23,17 @@ export default defineCheck({
   reads: [Event],
   enriches: [Service],
   options: {
-    window: { description: 'How far kills are looked back for', type: 'string', format: 'duration', default: '1h' },
-    minKills: { description: 'Kills in the window that count', type: 'integer', minimum: 1, default: 2 },
+    window: { description: 'Older kills do not count', type: 'string', format: 'duration', default: '1h' },
+    minKills: { description: 'Minimum kills within the window', type: 'integer', minimum: 1, default: 2 },
   },
   messages: {
     startup: 'container {container} was killed {times} within {window}, because its startup probe failed',
     liveness: {
-      text: 'container {container} was killed {times} within {window}, because its liveness probe failed, and is in a crash loop',
+      text: 'container {container} is in a crash loop: it was killed {times} within {window}, because its liveness probe failed',
       repair: 'kubectl edit {object}  # correct the liveness probe of container {container}, or add a startup probe',
     },
     startedAtLast: {
-      text: 'container {container} was killed {times} within {window}, because its startup probe failed, before it started',
+      text: 'container {container} has started now, but was killed {times} within {window}, because its startup probe failed',
       severity: 'medium',
     },
   },
@@ -55,14 +55,14 @@ export default defineCheck({
     const recent = derive(probeEvents)
       .of(pod)
       .filter(({ last }) => last === undefined || !older(last, window));
-    for (const one of killable) {
-      const kills = killsOf(one, recent, {
+    for (const candidate of killable) {
+      const kills = killsOf(candidate, recent, {
         fewest: minKills,
         isSettled: startedAt => older(startedAt, '2m'),
         window,
       });
       if (!kills) continue;
-      const { livenessProbe, name: container = '', startupProbe } = one.container;
+      const { livenessProbe, name: container = '', startupProbe } = candidate.container;
       const commands = [livenessProbe, startupProbe].flatMap(probe => probe?.exec?.command ?? []);
       const data = { container, times: plural(kills.count, 'time'), window: formatDuration(window) };
       report(kills.message, data, {

@@ -15,6 +15,8 @@ export default defineContract(check, {
     'pass-more-kills-allowed',
     'pass-earlier-pod',
     'pass-other-container',
+    'pass-kills-without-restarts',
+    'pass-recovered',
   ],
   fail: {
     'fail-startup-probe': [
@@ -22,20 +24,22 @@ export default defineContract(check, {
         on: 'Deployment shop/cart',
         message: 'startup',
         text: 'container cart was killed 3 times within 1h, because its startup probe failed',
+        evidence: [
+          'on Node worker-1',
+          'startup probe of container cart: GET :8080/healthz, every 10s, timeout 1s, 30 failures',
+          'container cart terminated at 2026-01-01T11:58:00Z with exit code 137; Error; SIGKILL: an OOM kill, a failed liveness probe, or killed by hand',
+          '2026-01-01T11:58:00Z (90 times) Startup probe failed: Get "http://10.0.0.7:8080/healthz": connection refused',
+        ],
       },
     ],
     'fail-startup-probe-in-crash-loop': [
-      {
-        on,
-        message: 'startup',
-        text: 'container cart was killed 2 times within 1h, because its startup probe failed',
-      },
+      { on, message: 'startup', text: 'container cart was killed 2 times within 1h, because its startup probe failed' },
     ],
     'fail-liveness-probe': [
       {
         on,
         message: 'liveness',
-        text: 'container cart was killed 5 times within 1h, because its liveness probe failed, and is in a crash loop',
+        text: 'container cart is in a crash loop: it was killed 5 times within 1h, because its liveness probe failed',
       },
     ],
     'fail-liveness-between-attempts': [{ on, message: 'liveness' }],
@@ -44,7 +48,7 @@ export default defineContract(check, {
       {
         on,
         message: 'startedAtLast',
-        text: 'container cart was killed 3 times within 1h, because its startup probe failed, before it started',
+        text: 'container cart has started now, but was killed 3 times within 1h, because its startup probe failed',
       },
     ],
     'fail-sidecar': [{ on, message: 'startup' }],
@@ -57,12 +61,12 @@ export default defineContract(check, {
   notApplicable: ['na-deleted', 'na-finished', 'na-no-probe'],
   inconclusive: ['inconclusive-waiting-without-reason'],
   healthyWithout: {
-    'Pod spec.containers.**': 'a container without a startup or liveness probe is killed by none',
-    'Pod spec.initContainers.**': 'a sidecar without a startup or liveness probe is killed by none',
-    'Event (involvedObject.name)': 'an event that names no Pod says nothing of one',
+    'Pod spec.containers.**': 'a container without a startup or liveness probe cannot fail such a probe',
+    'Pod spec.initContainers.**': 'a sidecar without a startup or liveness probe cannot fail such a probe',
+    'Event (involvedObject.name)': 'an event that names no Pod is not about this Pod',
     'Event reason': 'events of other reasons are about something else',
     'Event message': 'a container is also killed for a deletion or a preemption: only the message names the probe',
-    'Event count': 'not set means once',
+    'Event count': 'an event without a count happened once',
   },
   options: { 'pass-more-kills-allowed': { minKills: 5 }, 'fail-first-kill-counts': { minKills: 1 } },
 });

@@ -1,4 +1,4 @@
-import { countWithin, crashLoopOf, type ProbedContainer, type ProbeEvent } from 'kubefault/sdk';
+import { countProbeEvents, crashLoopOf, type ProbedContainer, type ProbeEvent } from 'kubefault/sdk';
 
 /** How often a probe killed a container. `message` is an id of the messages of the check. */
 interface Kills {
@@ -13,8 +13,8 @@ interface Kills {
  * (milliseconds).
  *
  * Kills by the startup probe always count. Kills by the liveness probe count only if the container is in a crash loop.
- * If not, workload/liveness-restarts reports them. `isSettled` says if a container that started at this time has run
- * long enough to count as recovered.
+ * If not, workload/liveness-restarts reports them. `isSettled`: has a container that started at this time run
+ * long enough to count as recovered?
  */
 export function killsOf(
   { container, status = {} }: ProbedContainer,
@@ -30,10 +30,8 @@ export function killsOf(
   },
 ): Kills | undefined {
   const killsBy = (probe: ProbeEvent['probe']): Omit<Kills, 'message'> => {
-    const mine = events.filter(event => event.about === 'kill' && event.probe === probe);
-    const kills = mine.filter(event => event.container === container.name);
-    const firsts = kills.flatMap(({ first }) => first ?? []).toSorted((a, b) => Date.parse(a) - Date.parse(b));
-    return { count: countWithin(kills, window), since: firsts[0] };
+    const ofProbe = events.filter(event => event.probe === probe && event.container === container.name);
+    return countProbeEvents(ofProbe, window).kills;
   };
   const startup = killsBy('startup');
   const liveness = killsBy('liveness');
