@@ -26,13 +26,13 @@ export default defineCheck({
     },
   },
   messages: {
-    changed: 'was changed by hand after its manifest was applied: the next apply brings revision {applied} back',
+    changed: 'was changed by hand after its manifest was applied: the next apply restores revision {applied}',
   },
   repair: 'kubectl diff -f FILE  # write the change into the manifest, or apply the manifest again',
 
   examine(deployment, { cannotTell, list, options, report, skip }) {
     const { managedFields = [], namespace } = deployment.metadata;
-    if (managedFields.length === 0) return cannotTell('does not say who changed it');
+    if (managedFields.length === 0) return cannotTell('has no managedFields');
     const isApplier = ({ manager = '', operation }: ManagedField): boolean =>
       operation === 'Apply' || options.appliers.includes(manager);
     // Entries with a subresource are from `kubectl scale`, autoscalers and controllers.
@@ -45,11 +45,11 @@ export default defineCheck({
     if (!since || Date.parse(since) <= Date.parse(applied)) return;
     if (!changes.some(({ manager = '', time }) => time === since && options.byHand.includes(manager))) return;
     const sets = list(ReplicaSet, { namespace, owner: toRef(deployment) });
-    const [wanted, current] = [createdByApply(sets, applied), newestReplicaSet(sets)];
-    if (!wanted) return skip('has no ReplicaSet that shows what was applied');
+    const [ofApply, current] = [createdByApply(sets, applied), newestReplicaSet(sets)];
+    if (!ofApply) return skip('has no ReplicaSet that shows what was applied');
     if (!current) return cannotTell('one of its ReplicaSets has no revision');
-    if (wanted === current) return;
-    report('changed', { applied: revisionOf(wanted) }, { since, related: [toRef(wanted)] });
+    if (ofApply === current) return;
+    report('changed', { applied: revisionOf(ofApply) }, { since, related: [toRef(ofApply)] });
   },
 
   evidence(deployment, { list }) {

@@ -1,12 +1,12 @@
 import type { ReplicaSet } from 'kubefault/resources';
 import { excerpt } from 'kubefault/sdk';
 
-/** The controller needs a moment to create the ReplicaSet for a new template, milliseconds. */
+/** Milliseconds that the controller may need to create the ReplicaSet for a new template. */
 const longestDelay = 5_000;
 
 /**
  * The ReplicaSet that was created because a manifest was applied at this time. Undefined: the apply did not change the
- * template, or went back to an earlier one.
+ * template, or restored an earlier template.
  */
 export const createdByApply = (sets: readonly ReplicaSet[], applied: string): ReplicaSet | undefined =>
   sets

@@ -3,7 +3,7 @@ import { condition, defineCheck, workloads } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every change of a workload or a disruption budget has reached its controller',
+  title: 'Every workload and PodDisruptionBudget has an up-to-date observedGeneration',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#deployment-status',
@@ -11,16 +11,16 @@ export default defineCheck({
   ignores: ['being-deleted'],
   grace: '1m',
   since: { written: 'spec' },
-  messages: { behind: 'is at generation {generation}, and its controller has only seen generation {observed}' },
-  repair: 'kubectl get pods -n kube-system -l component=kube-controller-manager  # its log says why it cannot go on',
+  messages: { behind: 'is at generation {generation}, but its observedGeneration is {observed}' },
+  repair: 'kubectl get pods -n kube-system -l component=kube-controller-manager  # the log names the cause',
   causedBy: { 'control-plane/controller-manager-inactive': 'cluster-wide' },
 
   examine(object, { cannotTell, report, skip }) {
     const { metadata, status } = object;
     const { generation } = metadata;
-    // The controller tries again and again, and does not update the generation in the status.
+    // The controller keeps retrying, and does not update observedGeneration.
     if (object.kind === 'PodDisruptionBudget' && condition(object, 'DisruptionAllowed')?.reason === 'SyncFailed')
-      return skip('its controller cannot count its Pods');
+      return skip('reports SyncFailed: its controller cannot count its Pods');
     const observed = status?.observedGeneration ?? 0;
     if (generation === undefined) return cannotTell('has no generation');
     if (generation > observed) report('behind', { generation, observed });

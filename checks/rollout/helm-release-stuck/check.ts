@@ -3,7 +3,7 @@ import { defineCheck } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every Helm release has finished its last change',
+  title: 'No Helm release is failed or stuck in pending-install, pending-upgrade or pending-rollback',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/management/',
@@ -12,17 +12,17 @@ export default defineCheck({
   grace: '15m',
   messages: {
     failed: {
-      text: 'says that release {release} has failed in revision {revision}',
+      text: 'revision {revision} of Helm release {release} has failed',
       repair: 'helm history {release} -n {object.namespace}  # then upgrade again, or: helm rollback {release}',
     },
-    pending: 'says that revision {revision} of release {release} is {status}, so Helm refuses further changes',
+    pending: 'revision {revision} of Helm release {release} is stuck in {status}, which blocks upgrades',
   },
-  repair: 'helm rollback {release} -n {object.namespace}  # if no helm command runs any more',
+  repair: 'helm rollback {release} -n {object.namespace}  # if no helm command is still running',
   causedBy: { 'workload/replicas-unavailable': 'same-namespace', 'workload/job-failed': 'same-namespace' },
 
   examine({ metadata }, { list, report, skip }) {
     const { labels = {}, namespace = '', creationTimestamp } = metadata;
-    if (labels['owner'] !== 'helm') return skip('keeps no Helm release');
+    if (labels['owner'] !== 'helm') return skip('is not a Helm release');
     const { name: release = '', status = '', version: revision = '', modifiedAt, createdAt } = labels;
     const revisions = list(Secret, { namespace, labels: { matchLabels: { owner: 'helm', name: release } } });
     if (revisions.some(other => Number(other.metadata.labels?.['version']) > Number(revision)))

@@ -4,10 +4,22 @@ import check from './check.ts';
 export default defineContract(check, {
   pass: ['pass-deployed', 'pass-failed-before'],
   fail: {
-    'fail-failed': [{ on: 'Secret shop/sh.helm.release.v1.cart.v2', message: 'failed' }],
-    'fail-pending': [{ on: 'Secret shop/sh.helm.release.v1.cart.v1', message: 'pending' }],
+    'fail-failed': [
+      {
+        on: 'Secret shop/sh.helm.release.v1.cart.v2',
+        message: 'failed',
+        text: 'revision 2 of Helm release cart has failed',
+      },
+    ],
+    'fail-pending': [
+      {
+        on: 'Secret shop/sh.helm.release.v1.cart.v1',
+        message: 'pending',
+        text: 'revision 1 of Helm release cart is stuck in pending-install, which blocks upgrades',
+      },
+    ],
   },
   notApplicable: ['na-other-secret'],
-  inconclusive: ['inconclusive-just-now'],
+  inconclusive: ['inconclusive-just-now', 'inconclusive-no-time-in-labels'],
   healthyWithout: { 'Secret metadata.labels.**': 'without its labels, a Secret belongs to no release' },
 });

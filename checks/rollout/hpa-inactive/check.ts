@@ -16,16 +16,15 @@ export default defineCheck({
   messages: {
     cannotScale: {
       text: 'cannot scale {target}: {reason}: {words}',
-      repair:
-        'kubectl edit hpa {object.name} -n {object.namespace}  # scaleTargetRef has to name an object that exists',
+      repair: 'kubectl edit hpa {object.name} -n {object.namespace}  # scaleTargetRef must name an existing object',
     },
     inactive: {
-      text: 'does not know how many Pods {target} should have: {reason}: {words}',
+      text: 'cannot compute the replica count of {target}: {reason}: {words}',
       repair:
         'Repair the metrics API. If a request is missing: kubectl set resources {workload} -n {object.namespace} -c {container} --requests={resource}=VALUE',
     },
     ignored: {
-      text: 'has no conditions: no controller has looked at it, and {target} is not scaled',
+      text: 'has no conditions: no controller has reconciled it, so {target} is not scaled',
       repair:
         'Start kube-controller-manager. If it runs, enable horizontal-pod-autoscaler-controller in its flag --controllers.',
     },
@@ -41,8 +40,8 @@ export default defineCheck({
     const able = condition(autoscaler, 'AbleToScale');
     const active = condition(autoscaler, 'ScalingActive');
     const failing = [able, active].find(found => found?.status === 'False' && found.reason !== 'ScalingDisabled');
-    const isSeen = (status?.conditions ?? []).length > 0;
-    if (isSeen && !failing) {
+    const isReconciled = (status?.conditions ?? []).length > 0;
+    if (isReconciled && !failing) {
       const isDecided = [able, active].every(found => found?.status === 'True' || found?.status === 'False');
       return isDecided ? undefined : cannotTell('one of its conditions is not reported yet');
     }

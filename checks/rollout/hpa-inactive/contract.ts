@@ -10,7 +10,8 @@ export default defineContract(check, {
       {
         on,
         message: 'inactive',
-        text: 'does not know how many Pods Deployment cart should have: FailedGetResourceMetric: the HPA was unable to compute the replica count: unable to get metrics for resource cpu',
+        text: 'cannot compute the replica count of Deployment cart: FailedGetResourceMetric: the HPA was unable to compute the replica count: unable to get metrics for resource cpu',
+        evidence: ['containers without requests: proxy'],
       },
     ],
     'fail-no-target': [
@@ -25,7 +26,13 @@ export default defineContract(check, {
       { on, message: 'inactive' },
       { on: 'HorizontalPodAutoscaler shop/cart-2', message: 'inactive' },
     ],
-    'fail-no-conditions': [{ on, message: 'ignored' }],
+    'fail-no-conditions': [
+      {
+        on,
+        message: 'ignored',
+        text: 'has no conditions: no controller has reconciled it, so Deployment cart is not scaled',
+      },
+    ],
     'fail-conditions-null': [{ on, message: 'ignored' }],
     'fail-external-metric-of-stateful-set': [{ on, message: 'inactive' }],
     'fail-custom-metric-of-replica-set': [{ on, message: 'inactive' }],

@@ -4,15 +4,15 @@ import { haveSameImages, runningImages } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'Every Pod of a revision runs the same images',
+  title: 'Every Pod of a revision runs the same image digests',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/containers/images/#image-pull-policy',
   subject: [Deployment, StatefulSet, DaemonSet],
   ignores: ['being-deleted'],
   reads: [Pod, ReplicaSet, Node],
-  messages: { differs: 'runs {count} different images by the name {image} in container {container}: {digests}' },
-  repair: 'kubectl set image {object} {container}=IMAGE  # a tag that never changes, or a digest',
+  messages: { differs: 'runs {count} different digests of image {image} in container {container}: {digests}' },
+  repair: 'kubectl set image {object} {container}=IMAGE  # use an immutable tag or a digest',
 
   examine(workload, { get, list, report }) {
     const pods = livePodsOf(workload, { list });

@@ -9,13 +9,14 @@ export default defineContract(check, {
     'pass-loaded-and-pulled',
     'pass-no-pods',
     'pass-pinned',
+    'pass-not-running',
   ],
   fail: {
     'fail-deployment': [
       {
         on: 'Deployment shop/cart',
         message: 'differs',
-        text: 'runs 2 different images by the name lab/box:latest in container cart: sha256:aaaaaaaaaaaa in shop/cart-1; sha256:bbbbbbbbbbbb in shop/cart-2',
+        text: 'runs 2 different digests of image lab/box:latest in container cart: sha256:aaaaaaaaaaaa in shop/cart-1; sha256:bbbbbbbbbbbb in shop/cart-2',
       },
     ],
     'fail-daemon-set-without-repository': [{ on: 'DaemonSet shop/agent', message: 'differs' }],
@@ -24,7 +25,7 @@ export default defineContract(check, {
   healthyWithout: {
     '* metadata.ownerReferences.**': 'a Pod without this owner does not belong to the workload',
     'Pod metadata.labels.**': 'Pods of different revisions may run different images',
-    'Pod spec.**': 'only containers with the same image name, on the same kind of Node, are compared',
+    'Pod spec.**': 'only containers with the same image name, on Nodes of the same architecture, are compared',
     'Pod status.**': 'a container that does not run has no image',
     'Node status.**': 'an image can have another digest for each architecture',
   },

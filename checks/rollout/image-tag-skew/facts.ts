@@ -26,7 +26,7 @@ export const runningImages = (pod: Pod): readonly RunningImage[] =>
       : [];
   });
 
-/** Do all Pods run the same images? This is true for most workloads, and faster to find out. */
+/** Do all Pods run the same images? This is true for most workloads, and fast to test. */
 export const haveSameImages = ([first, ...others]: readonly Pod[]): boolean => {
   const images = first?.status?.containerStatuses ?? [];
   return others.every(({ status }) => {

@@ -1,7 +1,7 @@
 import { DaemonSet, Deployment, StatefulSet } from 'kubefault/resources';
 import { defineCheck, ownerOf } from 'kubefault/sdk';
 
-/** Labels of tools that have the earlier versions themselves: Argo CD, Flux and Helm. */
+/** Labels of tools that keep their own history: Argo CD, Flux and Helm. */
 const ownHistory = [
   'argocd.argoproj.io/instance',
   'helm.sh/chart',
@@ -18,8 +18,8 @@ export default defineCheck({
   subject: [Deployment, StatefulSet, DaemonSet],
   ignores: ['being-deleted'],
   since: { written: 'spec' },
-  messages: { none: 'keeps no earlier revision, so kubectl rollout undo cannot restore one' },
-  repair: 'kubectl patch {object} -p \'{"spec":{"revisionHistoryLimit":10}}\'  # counts from the next update on',
+  messages: { none: 'has revisionHistoryLimit 0, so kubectl rollout undo finds no earlier revision' },
+  repair: 'kubectl patch {object} -p \'{"spec":{"revisionHistoryLimit":10}}\'  # takes effect with the next update',
 
   examine(workload, { report, skip }) {
     const { labels = {}, annotations = {} } = workload.metadata;

@@ -8,11 +8,14 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'none',
-        text: 'keeps no earlier revision, so kubectl rollout undo cannot restore one',
+        text: 'has revisionHistoryLimit 0, so kubectl rollout undo finds no earlier revision',
       },
     ],
-    'fail-daemon-set': [{ on: 'DaemonSet shop/cart', message: 'none' }],
+    'fail-daemon-set': [
+      { on: 'DaemonSet shop/cart', message: 'none' },
+      { on: 'StatefulSet shop/cart', message: 'none' },
+    ],
   },
-  notApplicable: ['na-helm', 'na-argo-cd', 'na-operator', 'na-being-deleted'],
+  notApplicable: ['na-helm', 'na-argo-cd', 'na-operator', 'na-being-deleted', 'na-other-tools'],
   healthyWithout: { '* spec.revisionHistoryLimit': 'the default keeps ten revisions' },
 });

@@ -21,7 +21,7 @@ export default defineCheck({
     if (!spec?.paused) return;
     const sets = list(ReplicaSet, { namespace: metadata.namespace, owner: toRef(deployment) });
     const newest = newestReplicaSet(sets);
-    if (!newest && sets.length > 0) return cannotTell('a ReplicaSet of it bears no revision');
+    if (!newest && sets.length > 0) return cannotTell('one of its ReplicaSets has no revision');
     const { replicas = 0, updatedReplicas = 0, observedGeneration = 0 } = status ?? {};
     const pods = sets.reduce((sum, set) => sum + (set.status?.replicas ?? 0), 0);
     const all = replicas || pods;
@@ -29,13 +29,12 @@ export default defineCheck({
     const [image] = newest ? changedImages(newest, deployment) : [];
 
     let state: string;
-    if (!newest) state = 'no Pod has been made from its template';
-    else if (isObserved && updatedReplicas < all)
-      state = `${updatedReplicas} of ${all} Pods are of the template as it is now`;
+    if (!newest) state = 'no Pod was created from its template';
+    else if (isObserved && updatedReplicas < all) state = `${updatedReplicas} of ${all} Pods are up to date`;
     else if (image) state = image;
-    else return isObserved ? undefined : cannotTell('its controller has not seen the last change');
+    else return isObserved ? undefined : cannotTell('its controller has not observed the latest generation');
     const { reason, lastTransitionTime } = condition(deployment, 'Progressing') ?? {};
-    // The Deployment may have changed long after the pause, so the later time counts. Dumps without managed fields give
+    // The Deployment may have changed long after the pause, so the later time counts. Dumps without managedFields give
     // only the time of the pause.
     const times = [
       reason === 'DeploymentPaused' ? lastTransitionTime : undefined,

@@ -7,7 +7,7 @@ const noDeadline = 2_147_483_647;
 
 export default defineCheck({
   version: 1,
-  title: 'Every rollout of a Deployment finishes in time',
+  title: 'No rollout of a Deployment is stalled or reports ProgressDeadlineExceeded',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#failed-deployment',
@@ -17,10 +17,10 @@ export default defineCheck({
   enriches: [Pod],
   grace: '10m',
   options: {
-    stallAfter: { description: 'No shorter stall counts', type: 'string', format: 'duration', default: '10m' },
+    stallAfter: { description: 'A shorter stall does not count', type: 'string', format: 'duration', default: '10m' },
   },
   messages: {
-    exceeded: 'has not finished its rollout within its deadline of {deadline}: {state}',
+    exceeded: 'reports ProgressDeadlineExceeded after {deadline} without progress: {state}',
     unfinished: 'has not finished its rollout: {state}',
   },
   repair: 'kubectl rollout undo {object}  # or correct the template, and apply it',
@@ -42,7 +42,7 @@ export default defineCheck({
     );
     if (!rollout) return;
     const { state, exceeded, wasComplete, since } = rollout;
-    if (wasComplete) return skip('has finished its rollout, and lacks Pods since');
+    if (wasComplete) return skip('has finished its rollout, and lost Pods afterwards');
     const deadline = seconds >= noDeadline ? 0 : seconds * 1000;
     if (exceeded) report('exceeded', { deadline: formatDuration(deadline), state }, { since, grace: 0 });
     else report('unfinished', { state }, { since, grace: Math.max(deadline, options.stallAfter) });

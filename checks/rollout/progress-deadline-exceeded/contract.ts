@@ -10,12 +10,17 @@ export default defineContract(check, {
       {
         on,
         message: 'exceeded',
-        text: 'has not finished its rollout within its deadline of 10m: 1 of 3 Pods are of the new revision',
+        text: 'reports ProgressDeadlineExceeded after 10m without progress: 1 of 3 Pods are updated',
+        evidence: [
+          'Progressing is False: ProgressDeadlineExceeded: ',
+          'revision 2, web-6f7: 0 of 1 Pods available; web=lab/bxo:1',
+          'Pod shop/web-6f7-x is Pending, Ready unknown',
+        ],
       },
     ],
     'fail-stalled': [{ on, message: 'unfinished' }],
     'fail-old-pods-remain': [
-      { on, message: 'unfinished', text: 'has not finished its rollout: of 4 Pods, 3 are of the new revision' },
+      { on, message: 'unfinished', text: 'has not finished its rollout: 3 of 4 existing Pods are updated' },
     ],
     'fail-new-ones-not-available': [
       { on, message: 'unfinished', text: 'has not finished its rollout: 2 of 3 new Pods are available' },
@@ -25,7 +30,7 @@ export default defineContract(check, {
       {
         on,
         message: 'unfinished',
-        text: 'has not finished its rollout: its controller has not seen the last change',
+        text: 'has not finished its rollout: its controller has not observed the latest generation',
       },
     ],
     'fail-no-status': [{ on, message: 'unfinished' }],
@@ -33,6 +38,7 @@ export default defineContract(check, {
     'fail-rollback-blocked': [{ on, message: 'unfinished' }],
     'fail-image-tag-missing': [{ on: 'Deployment image-tag-missing/cart', message: 'exceeded' }],
     'fail-pod-security-restricted': [{ on: 'Deployment pod-security-restricted/cart', message: 'unfinished' }],
+    'fail-old-pod-beside-complete-rollout': [{ on, message: 'unfinished' }],
   },
   notApplicable: [
     'na-paused',
@@ -55,9 +61,10 @@ export default defineContract(check, {
     'inconclusive-exceeded-and-not-observed',
     'inconclusive-longer-stall-allowed',
     'inconclusive-no-deadline-and-moving',
+    'inconclusive-deadline-below-maximum',
   ],
   healthyWithout: {
-    'Deployment spec.replicas': 'not set means 1, and more than that are there',
+    'Deployment spec.replicas': 'the default is one replica, and more replicas exist',
   },
   options: { 'inconclusive-longer-stall-allowed': { stallAfter: '2h' } },
 });

@@ -45,9 +45,9 @@ function describe(set: ReplicaSet): string {
 
 /** A rollout that is not complete. */
 interface Rollout {
-  /** The progress in words: `1 of 3 Pods are of the new revision`. */
+  /** The progress in words: `1 of 3 Pods are updated`. */
   readonly state: string;
-  /** Does the controller say that the deadline is over? */
+  /** Does the controller report ProgressDeadlineExceeded? */
   readonly exceeded: boolean;
   /** Was the rollout complete before? Then the missing Pods have failed since. */
   readonly wasComplete: boolean;
@@ -71,27 +71,27 @@ export function rolloutOf(deployment: Deployment, newest: () => ReplicaSet | und
   const { reason, message = '', lastTransitionTime, lastUpdateTime } = condition(deployment, 'Progressing') ?? {};
 
   let state: string;
-  if (!isObserved) state = 'its controller has not seen the last change';
-  else if (updated < wanted) state = `${updated} of ${wanted} Pods are of the new revision`;
-  else if (replicas !== updated) state = `of ${replicas} Pods, ${updated} are of the new revision`;
+  if (!isObserved) state = 'its controller has not observed the latest generation';
+  else if (updated < wanted) state = `${updated} of ${wanted} Pods are updated`;
+  else if (replicas !== updated) state = `${updated} of ${replicas} existing Pods are updated`;
   else if (availableReplicas < updated) state = `${availableReplicas} of ${updated} new Pods are available`;
   else return undefined;
 
   const written = lastWritten(metadata, 'spec');
-  const cameOn = latest([lastUpdateTime, written].filter(time => time !== undefined));
+  const progressedAt = latest([lastUpdateTime, written].filter(time => time !== undefined));
   // If the condition is older than the spec, the condition describes an earlier change.
-  const isFresh = isObserved && cameOn === lastUpdateTime;
+  const isFresh = isObserved && progressedAt === lastUpdateTime;
   const exceeded = isFresh && reason === 'ProgressDeadlineExceeded';
-  const isOver = reason === 'NewReplicaSetAvailable';
+  const reportsComplete = reason === 'NewReplicaSetAvailable';
   // A write to the spec need not change the template. So check if the condition names the newest ReplicaSet.
   const isOfNewest = (): boolean => isObserved && message.includes(`"${newest()?.metadata.name}"`);
-  const wasComplete = isOver && updated >= wanted && replicas === updated && (isFresh || isOfNewest());
-  let since = cameOn;
+  const wasComplete = reportsComplete && updated >= wanted && replicas === updated && (isFresh || isOfNewest());
+  let since = progressedAt;
   if (exceeded) since = lastTransitionTime;
   else if (!isObserved) since = isDated(metadata) ? written : undefined;
   // If there is no deadline, there is no condition. After a rollout, the condition stays the same. Each step writes the
   // status, so the last write to the status counts.
-  else if (isOver || !reason) since = lastWritten(metadata, 'status');
+  else if (reportsComplete || !reason) since = lastWritten(metadata, 'status');
   return { state, exceeded, wasComplete, since };
 }
 

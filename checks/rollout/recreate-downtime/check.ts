@@ -4,7 +4,7 @@ import { needsRecreate, servicesOf } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'No Deployment with several Pods behind a Service stops them all for an update',
+  title: 'No Deployment with several replicas behind a Service uses strategy Recreate',
   severity: 'low',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#recreate-deployment',
@@ -14,20 +14,20 @@ export default defineCheck({
   since: { written: 'spec' },
   options: {
     minReplicas: {
-      description: 'Deployments with fewer Pods may have an outage',
+      description: 'Deployments with fewer replicas may have an outage',
       type: 'integer',
       minimum: 1,
       default: 2,
     },
   },
   messages: {
-    outage: 'stops all {replicas} Pods before it starts new ones, so Service {service} fails during each update',
+    outage: 'uses strategy Recreate: each update terminates all {replicas} Pods, so Service {service} is down',
   },
   repair: 'kubectl patch {object} -p \'{"spec":{"strategy":{"type":"RollingUpdate"}}}\'',
 
   examine(deployment, { list, options, report, skip }) {
     const { strategy, replicas = 1 } = deployment.spec ?? {};
-    if (replicas < options.minReplicas) return skip('has too few Pods to avoid an outage');
+    if (replicas < options.minReplicas) return skip('has too few replicas to avoid an outage');
     if (strategy?.type !== 'Recreate') return;
     if (needsRecreate(deployment)) return skip('has Pods that cannot run beside new Pods');
     const [service, ...others] = servicesOf(deployment, { list });

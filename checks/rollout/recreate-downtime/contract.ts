@@ -10,12 +10,12 @@ export default defineContract(check, {
       {
         on,
         message: 'outage',
-        text: 'stops all 3 Pods before it starts new ones, so Service cart fails during each update',
+        text: 'uses strategy Recreate: each update terminates all 2 Pods, so Service cart is down',
       },
     ],
     'fail-single-wanted': [{ on, message: 'outage' }],
   },
-  notApplicable: ['na-one-pod', 'na-disk', 'na-host-port', 'na-being-deleted'],
+  notApplicable: ['na-one-pod', 'na-disk', 'na-host-port', 'na-being-deleted', 'na-host-network'],
   options: { 'fail-single-wanted': { minReplicas: 1 } },
   healthyWithout: {
     'Deployment spec.(strategy.type)': 'the default strategy is RollingUpdate',

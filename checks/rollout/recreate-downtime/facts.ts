@@ -1,11 +1,11 @@
 import { type Deployment, Service } from 'kubefault/resources';
 import { matches, type Reader } from 'kubefault/sdk';
 
-/** Do old Pods hold something that new Pods need, such as a disk or a port of the Node? */
+/** Do old Pods hold something that new Pods need, such as a PersistentVolumeClaim or a hostPort? */
 export function needsRecreate({ spec }: Deployment): boolean {
   const { containers = [], hostNetwork, volumes = [] } = spec?.template?.spec ?? {};
-  const hasDisk = volumes.some(({ persistentVolumeClaim }) => persistentVolumeClaim);
-  return hasDisk || hostNetwork === true || containers.some(({ ports }) => ports?.some(({ hostPort }) => hostPort));
+  const hasClaim = volumes.some(({ persistentVolumeClaim }) => persistentVolumeClaim);
+  return hasClaim || hostNetwork === true || containers.some(({ ports }) => ports?.some(({ hostPort }) => hostPort));
 }
 
 /** The Services that select the Pods of a Deployment. */

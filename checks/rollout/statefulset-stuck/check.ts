@@ -13,7 +13,7 @@ import { blockerOf, claimsOfOrdinal, ordinalsOf } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'Every update and scale-up of a StatefulSet comes on',
+  title: 'No update or scale-up of a StatefulSet is stuck',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#forced-rollback',
@@ -23,7 +23,7 @@ export default defineCheck({
   grace: '10m',
   options: {
     onDeleteMaxAge: {
-      description: 'Age of an update up to which Pods of the one before are normal with strategy OnDelete',
+      description: 'How long Pods may keep an old revision with strategy OnDelete',
       type: 'string',
       format: 'duration',
       default: '24h',
@@ -32,17 +32,16 @@ export default defineCheck({
   messages: {
     notReady: {
       text: 'has {done}, and waits for Pod {pod}, which is not Ready',
-      repair:
-        'kubectl delete pod {pod} -n {object.namespace}  # first correct the template, or the new Pod fails like this one',
+      repair: 'kubectl delete pod {pod} -n {object.namespace}  # first correct the template, or the new Pod fails too',
     },
     missing: {
-      text: 'has {done}, and Pod {pod} does not come about',
-      repair: 'kubectl describe {object}  # its last events say why Pod {pod} cannot be created',
+      text: 'has {done}, and Pod {pod} was not created',
+      repair: 'kubectl describe {object}  # the last events show why Pod {pod} cannot be created',
     },
     onDelete: {
-      text: 'has {done}: with strategy OnDelete the others stay as they are until somebody deletes them',
+      text: 'has {done}: with strategy OnDelete, the other Pods keep their old revision until they are deleted',
       severity: 'low',
-      repair: 'kubectl delete pod {next} -n {object.namespace}  # then the others, one after another',
+      repair: 'kubectl delete pod {next} -n {object.namespace}  # then the other old Pods, one after another',
     },
   },
   causedBy: {
@@ -58,7 +57,7 @@ export default defineCheck({
     if (spec?.replicas === 0) return skip('is scaled to 0');
     const name = status?.updateRevision;
     if (!name || (status.observedGeneration ?? 0) < (metadata.generation ?? 1))
-      return cannotTell('its controller has not seen the last change');
+      return cannotTell('its controller has not observed the latest generation');
     const ordinals = ordinalsOf(set, list(Pod, { namespace, owner: toRef(set) }));
     const outdated = ordinals.filter(({ isOutdated }) => isOutdated);
     const done = `${ordinals.length - outdated.length} of ${plural(ordinals.length, 'Pod')} up to date`;

@@ -20,6 +20,13 @@ export default defineContract(check, {
         on,
         message: 'notReady',
         text: 'has 1 of 3 Pods up to date, and waits for Pod web-2, which is not Ready',
+        evidence: [
+          'revisions: web-a to web-b',
+          'OrderedReady, partition 0',
+          'Pod shop/web-0 is Running, Ready True',
+          'Pod shop/web-1 is Running, Ready True',
+          'Pod shop/web-2 is Running, Ready False',
+        ],
       },
     ],
     'fail-last-updated-not-ready': [
@@ -27,30 +34,16 @@ export default defineContract(check, {
     ],
     'fail-crash-loop-ready-a-minute-ago': [{ on, message: 'notReady' }],
     'fail-template-corrected-since': [
-      {
-        on,
-        message: 'notReady',
-        text: 'has 0 of 3 Pods up to date, and waits for Pod web-2, which is not Ready',
-      },
+      { on, message: 'notReady', text: 'has 0 of 3 Pods up to date, and waits for Pod web-2, which is not Ready' },
     ],
     'fail-first-of-three-not-ready': [
-      {
-        on,
-        message: 'notReady',
-        text: 'has 1 of 3 Pods up to date, and waits for Pod web-0, which is not Ready',
-      },
+      { on, message: 'notReady', text: 'has 1 of 3 Pods up to date, and waits for Pod web-0, which is not Ready' },
     ],
     'fail-lower-pod-not-ready': [{ on, message: 'notReady' }],
-    'fail-set-alone': [
-      { on, message: 'missing', text: 'has 0 of 3 Pods up to date, and Pod web-0 does not come about' },
-    ],
+    'fail-set-alone': [{ on, message: 'missing', text: 'has 0 of 3 Pods up to date, and Pod web-0 was not created' }],
     'fail-pod-never-made': [{ on, message: 'missing' }],
     'fail-parallel-update': [
-      {
-        on,
-        message: 'notReady',
-        text: 'has 1 of 3 Pods up to date, and waits for Pod web-2, which is not Ready',
-      },
+      { on, message: 'notReady', text: 'has 1 of 3 Pods up to date, and waits for Pod web-2, which is not Ready' },
     ],
     'fail-parallel-pod-never-made': [{ on, message: 'missing' }],
     'fail-terminating-for-long': [{ on, message: 'notReady' }],
@@ -62,11 +55,14 @@ export default defineContract(check, {
       {
         on,
         message: 'onDelete',
-        text: 'has 1 of 3 Pods up to date: with strategy OnDelete the others stay as they are until somebody deletes them',
+        text: 'has 2 of 3 Pods up to date: with strategy OnDelete, the other Pods keep their old revision until they are deleted',
       },
     ],
     'fail-statefulset-update-crashes': [{ on: 'StatefulSet statefulset-update-crashes/db', message: 'notReady' }],
     'fail-statefulset-pod-refused': [{ on: 'StatefulSet statefulset-pod-refused/db', message: 'missing' }],
+    'fail-parallel-old-pod-terminating': [{ on, message: 'notReady' }],
+    'fail-parallel-pod-without-revision': [{ on, message: 'notReady' }],
+    'fail-on-delete-pod-never-made': [{ on, message: 'missing' }],
   },
   notApplicable: ['na-scaled-to-zero', 'na-being-deleted'],
   inconclusive: [
@@ -77,10 +73,11 @@ export default defineContract(check, {
     'inconclusive-not-observed',
     'inconclusive-no-status',
     'inconclusive-on-delete-no-revision',
+    'inconclusive-within-grace',
   ],
   healthyWithout: {
-    'StatefulSet spec.replicas': 'not set means 1, and that one is there and Ready',
+    'StatefulSet spec.replicas': 'the default is one replica, and that Pod is Ready',
     'Pod metadata.deletionTimestamp': 'a Pod that is not being deleted is Ready',
-    'StatefulSet spec.(updateStrategy.type)': 'not set means RollingUpdate, and no Pod holds that up',
+    'StatefulSet spec.(updateStrategy.type)': 'the default is RollingUpdate, and no Pod blocks the update',
   },
 });

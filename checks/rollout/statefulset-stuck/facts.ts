@@ -1,7 +1,7 @@
 import type { Pod, StatefulSet } from 'kubefault/resources';
 import { condition, isBeingDeleted, isLive, isReady, lastWritten, later, type Ref } from 'kubefault/sdk';
 
-/** One of the Pods that a StatefulSet wants. */
+/** One of the desired Pods of a StatefulSet. */
 interface Ordinal {
   readonly name: string;
   /** Undefined: the Pod does not exist. */
@@ -11,7 +11,7 @@ interface Ordinal {
 }
 
 /**
- * The Pods that a StatefulSet wants, lowest ordinal first. A partition of 2 holds back the first two Pods, even if the
+ * The desired Pods of a StatefulSet, lowest ordinal first. A partition of 2 holds back the first two Pods, even if the
  * ordinals start above 0.
  * https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#partitions
  */
@@ -55,7 +55,7 @@ export function blockerOf(
   const pod = spec?.podManagementPolicy === 'Parallel' ? (missing ?? unready.findLast(isWaitedFor)) : unready[0];
   if (!pod) return undefined;
   if (pod.object) return { pod, since: unreadySince(pod.object) };
-  // If a Pod disappears, the controller writes the status. Dumps without managed fields do not say when.
+  // If a Pod disappears, the controller writes the status. Dumps without managedFields do not show when.
   const isDated = (metadata.managedFields?.length ?? 0) > 0;
   return { pod, since: isDated ? later(lastWritten(metadata, 'spec'), lastWritten(metadata, 'status')) : undefined };
 }
@@ -64,7 +64,7 @@ export function blockerOf(
 const unreadySince = (pod: Pod): string | undefined =>
   pod.metadata.deletionTimestamp ?? condition(pod, 'Ready')?.lastTransitionTime ?? pod.metadata.creationTimestamp;
 
-/** The claims that a StatefulSet creates for one of its Pods. */
+/** The PersistentVolumeClaims that a StatefulSet creates for one of its Pods. */
 export const claimsOfOrdinal = ({ metadata: { namespace }, spec }: StatefulSet, pod: string): readonly Ref[] =>
   (spec?.volumeClaimTemplates ?? []).flatMap(({ metadata }) =>
     metadata?.name ? [{ kind: 'PersistentVolumeClaim', namespace, name: `${metadata.name}-${pod}` }] : [],

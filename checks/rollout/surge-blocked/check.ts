@@ -1,10 +1,10 @@
 import { Deployment, Node, PersistentVolumeClaim, Pod, ReplicaSet } from 'kubefault/resources';
 import { condition, defineCheck, excerpt, mayBeUnavailable, newestReplicaSet, type Ref, toRef } from 'kubefault/sdk';
-import { noRoom, refusedPod } from './facts.ts';
+import { noRoom, unschedulablePod } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'Every Deployment that may spare no Pod has room for one more',
+  title: 'Every Deployment with an effective maxUnavailable of 0 has room for a surge Pod',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-update-deployment',
@@ -14,24 +14,24 @@ export default defineCheck({
   grace: '2m',
   options: {
     static: {
-      description: 'Report also what would block the next rollout, before there is one',
+      description: 'Also report what will block the next rollout',
       type: 'boolean',
       default: true,
     },
   },
   messages: {
     noNode: {
-      text: 'cannot go on with its rollout: it may spare no Pod, and new Pod {pod} finds no Node: {reason}',
+      text: 'has a stuck rollout: no Pod may be unavailable, and new Pod {pod} is unschedulable: {reason}',
       severity: 'high',
     },
     quota: {
-      text: 'cannot go on with its rollout: it may spare no Pod, and a quota refuses a new one: {reason}',
+      text: 'has a stuck rollout: no Pod may be unavailable, and a ResourceQuota forbids the new Pod: {reason}',
       severity: 'high',
     },
-    noRoom: 'cannot be updated: it may spare no Pod, and {reason}',
+    noRoom: 'cannot be updated: no Pod may be unavailable, and {reason}',
   },
   repair:
-    'kubectl patch {object} -p \'{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}\'  # stops one old Pod first',
+    'kubectl patch {object} -p \'{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}\'  # stops an old Pod first',
   causedBy: {
     'scheduling/pod-unschedulable': 'owner',
     'scheduling/insufficient-resources': 'owner',
@@ -45,11 +45,11 @@ export default defineCheck({
     const { namespace } = metadata;
     if (spec?.replicas === 0) return skip('is scaled to 0');
     if (spec?.paused) return skip('is paused');
-    if (spec?.strategy?.type === 'Recreate') return skip('stops its Pods before it makes new ones');
+    if (spec?.strategy?.type === 'Recreate') return skip('uses strategy Recreate');
     if (mayBeUnavailable(deployment) > 0) return;
     const sets = list(ReplicaSet, { namespace, owner: toRef(deployment) });
     const newest = newestReplicaSet(sets);
-    if (!newest && sets.length > 0) return cannotTell('a ReplicaSet of it bears no revision');
+    if (!newest && sets.length > 0) return cannotTell('one of its ReplicaSets has no revision');
     if (newest && sets.some(set => set !== newest && set.status?.replicas)) {
       const failure = condition(newest, 'ReplicaFailure');
       const { message = '', lastTransitionTime: since } = failure ?? {};
@@ -59,8 +59,8 @@ export default defineCheck({
           { reason: excerpt(message) },
           { since, related: [toRef(newest), ...quotasIn(message, namespace)] },
         );
-      const refused = refusedPod(list(Pod, { namespace, owner: toRef(newest) }));
-      if (refused) return report('noNode', { pod: refused.name, reason: refused.reason }, refused.at);
+      const pending = unschedulablePod(list(Pod, { namespace, owner: toRef(newest) }));
+      if (pending) return report('noNode', { pod: pending.name, reason: pending.reason }, pending.at);
     }
     const reason = options.static ? noRoom(deployment, { get, list }) : undefined;
     if (reason) report('noRoom', { reason }, { grace: 0 });

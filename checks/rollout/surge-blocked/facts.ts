@@ -17,8 +17,8 @@ import {
 } from 'kubefault/sdk';
 
 /**
- * Why a Deployment has no room for one more Pod: each Pod needs a claim or a Node for itself. Undefined: nothing in the
- * template prevents another Pod.
+ * Why a Deployment has no room for one more Pod: each Pod needs its own PersistentVolumeClaim or Node. Undefined:
+ * nothing in the template prevents another Pod.
  */
 export function noRoom(
   deployment: Deployment,
@@ -29,7 +29,7 @@ export function noRoom(
   const pod = { kind: 'Pod', apiVersion: 'v1', metadata: { name: metadata.name }, spec: template?.spec } as Pod;
   for (const { claim } of claimsOf(pod)) {
     const modes = get(PersistentVolumeClaim, { namespace: metadata.namespace, name: claim })?.spec?.accessModes;
-    if (modes?.includes('ReadWriteOncePod')) return `claim ${claim} is for one Pod only (ReadWriteOncePod)`;
+    if (modes?.includes('ReadWriteOncePod')) return `PersistentVolumeClaim ${claim} is ReadWriteOncePod`;
   }
   const exclusive = exclusiveOnNode(deployment);
   if (!exclusive) return undefined;
@@ -37,9 +37,9 @@ export function noRoom(
     node => !isBeingDeleted(node) && !isCordoned(node) && allowsNode(pod, node) && untolerated(pod, node).length === 0,
   );
   const replicas = spec?.replicas ?? 1;
-  // If no Node suits the Pods, the update is not the problem.
+  // If no Node is eligible, the update is not the problem.
   if (nodes.length === 0 || replicas < nodes.length) return undefined;
-  return `${exclusive}: ${plural(replicas, 'Pod')} for ${plural(nodes.length, 'suitable Node')}`;
+  return `${exclusive}: ${plural(replicas, 'Pod')} for ${plural(nodes.length, 'eligible Node')}`;
 }
 
 /** Why two Pods of a Deployment can never share a Node, even if their revisions differ. Undefined: they can. */
@@ -48,7 +48,7 @@ function exclusiveOnNode({ metadata: { namespace = '' }, spec }: Deployment): st
   const port = template?.spec?.containers
     ?.flatMap(({ ports }) => ports ?? [])
     .find(({ hostPort }) => hostPort)?.hostPort;
-  if (port) return `each takes port ${port} of its Node`;
+  if (port) return `each Pod needs hostPort ${port}`;
   const terms = template?.spec?.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
   const repels = terms.some(
     ({ topologyKey, labelSelector, namespaces, namespaceSelector, matchLabelKeys, mismatchLabelKeys }) =>
@@ -62,27 +62,27 @@ function exclusiveOnNode({ metadata: { namespace = '' }, spec }: Deployment): st
       !matchLabelKeys?.includes('pod-template-hash') &&
       !mismatchLabelKeys?.length,
   );
-  return repels ? 'its anti-affinity lets one run on a Node' : undefined;
+  return repels ? 'its podAntiAffinity allows one Pod per Node' : undefined;
 }
 
 /**
- * The first Pod for which the scheduler finds no Node, with the reason and the time. Undefined: there is no such Pod,
+ * The first unschedulable Pod, with the reason and the time. Undefined: there is no such Pod,
  * or a scheduling gate holds the Pod back.
  */
-export function refusedPod(pods: readonly Pod[]):
+export function unschedulablePod(pods: readonly Pod[]):
   | {
       readonly name: string;
       readonly reason: string;
       readonly at: { readonly since: string | undefined; readonly related: readonly Ref[] };
     }
   | undefined {
-  const refused = pods.filter(
+  const unschedulable = pods.filter(
     pod => isLive(pod) && !pod.spec?.nodeName && condition(pod, 'PodScheduled')?.status === 'False',
   );
-  const [pod] = refused;
+  const [pod] = unschedulable;
   if (!pod) return undefined;
   const { message, reason, lastTransitionTime: since } = condition(pod, 'PodScheduled') ?? {};
   if (reason === 'SchedulingGated') return undefined;
-  const text = excerpt(message ?? reason ?? 'its scheduler says no more');
-  return { name: pod.metadata.name, reason: text, at: { since, related: refused.slice(0, 20).map(toRef) } };
+  const text = excerpt(message ?? reason ?? 'the scheduler reports no reason');
+  return { name: pod.metadata.name, reason: text, at: { since, related: unschedulable.slice(0, 20).map(toRef) } };
 }
