@@ -10,24 +10,24 @@ import {
   servicesIn,
 } from 'kubefault/sdk';
 
-/** Errors that a program cannot get over alone. */
+/** Errors from which an application cannot recover by itself. */
 const errors = [
   '\\bFATAL\\b|\\bpanic: ',
   // A server does not answer.
   'connection refused|ECONNREFUSED|no route to host|EHOSTUNREACH|i/o timeout|ETIMEDOUT|connection timed out',
   'context deadline exceeded|code = Unavailable|StatusCode\\.UNAVAILABLE|upstream connect error|Broker may not be available',
   'too many connections',
-  // A certificate is refused.
+  // A certificate is rejected.
   'x509: |certificate (?:has expired|verify failed|signed by unknown)|CERT_HAS_EXPIRED|self[- ]signed certificate',
   'unable to verify the first certificate|PKIX path (?:building|validation) failed',
-  // The program lacks memory, files or disk space.
+  // The application lacks memory, file descriptors or disk space.
   'OutOfMemoryError|too many open files|EMFILE|no space left on device|ENOSPC|read-only file system|EROFS',
 ];
 const error = new RegExp(errors.join('|'), 'i');
 
 export default defineCheck({
   version: 1,
-  title: 'No healthy container keeps reporting errors that its program cannot get over alone',
+  title: 'No Ready container keeps logging connection, certificate, resource or fatal errors',
   severity: 'low',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-application/debug-running-pod/',
@@ -35,8 +35,8 @@ export default defineCheck({
   ignores: ['finished', 'being-deleted'],
   documents: [PodLogSample],
   enriches: [Service],
-  messages: { errors: 'container {container} looks healthy and reports {count} errors in 15 minutes: {line}' },
-  repair: 'kubectl logs {pod} -n {object.namespace} -c {container} --since=15m  # says what the program lacks',
+  messages: { errors: 'container {container} is ready, but logged {count} errors in 15 minutes: {line}' },
+  repair: 'kubectl logs {pod} -n {object.namespace} -c {container} --since=15m  # shows the errors',
   causedBy: {
     'config/credentials-rejected': 'same-pod',
     'config/dependency-name-unresolvable': 'same-pod',

@@ -10,13 +10,22 @@ export default defineContract(check, {
       {
         on: pod,
         message: 'errors',
-        text: 'container cart looks healthy and reports 5 errors in 15 minutes: dial tcp 10.96.0.7:3306: connect: connection refused',
+        text: 'container cart is ready, but logged 5 errors in 15 minutes: dial tcp 10.96.0.7:3306: connect: connection refused',
       },
     ],
     'fail-fatal': [{ on: pod, message: 'errors' }],
     'fail-certificate-expired': [{ on: pod, message: 'errors' }],
     'fail-disk-full': [{ on: pod, message: 'errors' }],
     'fail-server-unavailable': [{ on: pod, message: 'errors' }],
+    'fail-each-error': [
+      { on: pod, message: 'errors' },
+      { on: pod, message: 'errors' },
+      { on: pod, message: 'errors' },
+      { on: pod, message: 'errors' },
+      { on: pod, message: 'errors' },
+      { on: pod, message: 'errors' },
+      { on: pod, message: 'errors' },
+    ],
   },
   notApplicable: ['na-not-ready', 'na-finished'],
   healthyWithout: {

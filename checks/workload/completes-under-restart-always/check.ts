@@ -12,7 +12,7 @@ import {
 
 export default defineCheck({
   version: 1,
-  title: 'No container ends successfully and is restarted again and again',
+  title: 'No container restarts repeatedly after it has Completed with exit code 0',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy',
@@ -20,25 +20,25 @@ export default defineCheck({
   ignores: ['finished', 'being-deleted'],
   reads: [Event],
   options: {
-    minRestarts: { description: 'Restarts from which on a container counts', type: 'integer', minimum: 1, default: 3 },
+    minRestarts: { description: 'Minimum number of restarts for a finding', type: 'integer', minimum: 1, default: 3 },
   },
-  messages: { completes: 'container {container} ends with success, and was restarted {times}' },
+  messages: { completes: 'container {container} exits with code 0 (Completed), and was restarted {times}' },
   repair:
-    'Run the container as a Job, or give it a command that does not end. If the image has one, remove command and args.',
+    'Run the container as a Job, or use a long-running command. If the image has such a command, remove command and args.',
   causedBy: { 'config/unresolved-variable-reference': 'same-pod' },
 
   examine(pod, { cannotTell, derive, older, options: { minRestarts }, report, skip }) {
-    if ((pod.spec?.restartPolicy ?? 'Always') !== 'Always') return skip('is not restarted after success');
+    if ((pod.spec?.restartPolicy ?? 'Always') !== 'Always') return skip('has a restartPolicy other than Always');
     if (containersWithoutState(pod).length > 0) cannotTell('the state of a container is not reported');
-    // Init containers have to end.
+    // Init containers are meant to exit.
     const initContainers = new Set(pod.spec?.initContainers?.map(({ name }) => name));
     for (const status of containerStatuses(pod).filter(({ name = '' }) => !initContainers.has(name))) {
       const { name: container = '', restartCount = minRestarts, state, lastState } = status;
       if (restartCount < minRestarts) continue;
       const end = state?.terminated ?? lastState?.terminated;
-      if (end?.exitCode === undefined) cannotTell('how a container ended is not recorded');
+      if (end?.exitCode === undefined) cannotTell('the exit code of a container is not reported');
       if (end?.exitCode !== 0) continue;
-      // Between two ends, the container runs for a moment.
+      // Between two restarts, the container runs for a moment.
       const startedAt = state?.running?.startedAt;
       if (startedAt !== undefined && older(startedAt, '1m')) continue;
       const hasProbe = probedContainers(pod).some(probed => probed.container.name === container);
@@ -64,12 +64,12 @@ interface Run {
 }
 
 /**
- * Is the event about a failed probe of this run? A server that handles SIGTERM well also ends with exit code 0 when the
+ * Is the event about a failed probe of this run? A server that handles SIGTERM well also exits with code 0 when the
  * kubelet stops it.
  */
 function hasStopped({ container: name, last }: ProbeEvent, container: string, { startedAt, finishedAt }: Run): boolean {
   if (name !== container && name !== '') return false;
   const time = Date.parse(last ?? finishedAt ?? '');
-  // The kubelet writes the event at about the time of the end.
+  // The kubelet writes the event at about the time of the termination.
   return time >= Date.parse(startedAt ?? '') && time <= Date.parse(finishedAt ?? '') + 120_000;
 }

@@ -1,11 +1,11 @@
 import { EventsOf } from 'kubefault/documents';
 import { Node, PersistentVolumeClaim, Pod, VolumeAttachment } from 'kubefault/resources';
-import { condition, defineCheck, eventTime, formatEvent, toRef } from 'kubefault/sdk';
+import { condition, defineCheck, formatEvent, oldestFirst, toRef } from 'kubefault/sdk';
 import { creationOf, volumesOf, waitingSince } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'Every scheduled Pod has its containers created',
+  title: 'No scheduled Pod is stuck in Pending, ContainerCreating or PodInitializing',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/',
@@ -15,13 +15,13 @@ export default defineCheck({
   grace: '5m',
   messages: {
     notTakenOn: {
-      text: 'is on Node {node}, and no kubelet has reported on its containers',
+      text: 'is Pending on Node {node}: the kubelet has reported no container status',
       repair: 'systemctl restart kubelet  # on Node {node}',
     },
-    noSandbox: 'is on Node {node}, and its volumes or its network have not been set up: {waiting}',
-    notCreated: 'is on Node {node}, and its containers have not been created: {waiting}',
+    noSandbox: 'is stuck on Node {node}, because its volumes or its sandbox are not set up: {waiting}',
+    notCreated: 'is stuck on Node {node}, because its containers are not created: {waiting}',
   },
-  repair: 'kubectl describe pod {pod} -n {object.namespace}  # its last events name what is missing',
+  repair: 'kubectl describe pod {pod} -n {object.namespace}  # the last events name the cause',
   causedBy: {
     'network/pod-sandbox-failed': 'same-pod',
     'storage/mount-failed': 'same-pod',
@@ -53,9 +53,8 @@ export default defineCheck({
     const { nodeName: name = '', volumes = [] } = pod.spec ?? {};
     yield `volumes: ${volumes.map(({ name }) => name).join(', ') || 'none'}`;
     const node = get(Node, { name });
-    yield node ? `Node ${name} is Ready ${condition(node, 'Ready')?.status ?? 'unknown'}` : `there is no Node ${name}`;
+    yield node ? `Node ${name}: Ready=${condition(node, 'Ready')?.status ?? 'unknown'}` : `Node ${name} is missing`;
     const warnings = read(EventsOf, toRef(pod)).filter(({ type }) => type === 'Warning');
-    const newest = warnings.toSorted((a, b) => Date.parse(eventTime(b) ?? '') - Date.parse(eventTime(a) ?? ''));
-    for (const event of newest.slice(0, 3)) yield formatEvent(event);
+    yield* oldestFirst(warnings).slice(-3).toReversed().map(formatEvent);
   },
 });

@@ -16,19 +16,24 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'notCreated',
-        text: 'is on Node worker-1, and its containers have not been created: cart (ContainerCreating)',
+        text: 'is stuck on Node worker-1, because its containers are not created: cart (ContainerCreating)',
       },
     ],
     'fail-no-sandbox': [
       {
         on,
         message: 'noSandbox',
-        text: 'is on Node worker-1, and its volumes or its network have not been set up: cart (ContainerCreating)',
+        text: 'is stuck on Node worker-1, because its volumes or its sandbox are not set up: cart (ContainerCreating)',
+        evidence: [
+          'volumes: none',
+          'Node worker-1: Ready=True',
+          '2026-01-01T11:59:40Z FailedCreatePodSandBox: plugin type="calico" failed (add)',
+        ],
       },
     ],
     'fail-image-pulled-for-long': [{ on, message: 'notCreated' }],
     'fail-node-is-dead': [
-      { on, message: 'notTakenOn', text: 'is on Node worker-1, and no kubelet has reported on its containers' },
+      { on, message: 'notTakenOn', text: 'is Pending on Node worker-1: the kubelet has reported no container status' },
     ],
     'fail-status-lists-empty': [{ on, message: 'notTakenOn' }],
     'fail-created-for-a-node': [{ on, message: 'notTakenOn' }],
@@ -36,14 +41,14 @@ export default defineContract(check, {
       {
         on,
         message: 'notCreated',
-        text: 'is on Node worker-1, and its containers have not been created: migrate (ContainerCreating)',
+        text: 'is stuck on Node worker-1, because its containers are not created: migrate (ContainerCreating)',
       },
     ],
     'fail-after-init-containers': [
       {
         on,
         message: 'notCreated',
-        text: 'is on Node worker-1, and its containers have not been created: cart (PodInitializing)',
+        text: 'is stuck on Node worker-1, because its containers are not created: cart (PodInitializing)',
       },
     ],
     'fail-sidecar-creating': [{ on, message: 'notCreated' }],
@@ -52,7 +57,7 @@ export default defineContract(check, {
       {
         on,
         message: 'notCreated',
-        text: 'is on Node worker-1, and its containers have not been created: log (ContainerCreating)',
+        text: 'is stuck on Node worker-1, because its containers are not created: log (ContainerCreating)',
       },
     ],
     'fail-after-reboot': [{ on, message: 'noSandbox' }],
@@ -77,11 +82,14 @@ export default defineContract(check, {
     'inconclusive-no-status-of-container',
     'inconclusive-waiting-without-reason',
     'inconclusive-runs-without-statuses',
+    'inconclusive-init-container-without-exit-code',
+    'inconclusive-sidecar-without-started',
   ],
   healthyWithout: {
-    'Pod status.(conditions[].status)': 'a container that has ended is over, unless the condition takes that back',
-    'Pod status.conditions[].type': 'a container that has ended is over, unless the condition takes that back',
-    'Pod spec.nodeName': 'a Pod without a Node is not scheduled, and has nothing created',
-    'Pod spec.initContainers[].restartPolicy': 'an init container that is no sidecar has to end first',
+    'Pod status.(conditions[].status)':
+      'a terminated container is recreated only if the condition reports a lost sandbox',
+    'Pod status.conditions[].type': 'a terminated container is recreated only if the condition reports a lost sandbox',
+    'Pod spec.nodeName': 'a Pod without a Node is not scheduled, so no container is due',
+    'Pod spec.initContainers[].restartPolicy': 'an init container that is not a sidecar must terminate first',
   },
 });

@@ -50,11 +50,11 @@ export function creationOf(pod: Pod): readonly string[] | 'elsewhere' | 'unknown
 }
 
 const describe = ({ name, state }: ContainerStatus = {}): string =>
-  `${name} (${state?.waiting?.reason ?? 'ended with its sandbox'})`;
+  `${name} (${state?.waiting?.reason ?? 'terminated with its sandbox'})`;
 
 const isCreating = ({ reason = '' }: { readonly reason?: string | undefined }): boolean => reasons.has(reason);
 
-/** The claims of a Pod, their PersistentVolumes, and the VolumeAttachments of these volumes to any Node. */
+/** The PersistentVolumeClaims of a Pod, their PersistentVolumes, and the VolumeAttachments of these volumes. */
 export function volumesOf(
   pod: Pod,
   { get, list }: Pick<Reader<typeof PersistentVolumeClaim | typeof VolumeAttachment>, 'get' | 'list'>,
@@ -64,8 +64,8 @@ export function volumesOf(
     const volume = get(PersistentVolumeClaim, { namespace, name })?.spec?.volumeName;
     const claim = { kind: 'PersistentVolumeClaim', namespace, name };
     if (!volume) return [claim];
-    const isIt = ({ spec }: VolumeAttachment): boolean => spec?.source?.persistentVolumeName === volume;
-    return [claim, { kind: 'PersistentVolume', name: volume }, ...list(VolumeAttachment).filter(isIt).map(toRef)];
+    const attaches = ({ spec }: VolumeAttachment): boolean => spec?.source?.persistentVolumeName === volume;
+    return [claim, { kind: 'PersistentVolume', name: volume }, ...list(VolumeAttachment).filter(attaches).map(toRef)];
   });
 }
 
@@ -74,7 +74,7 @@ export function volumesOf(
  * - The scheduler placed the Pod. If the Pod was created with the name of a Node, its creation time counts instead.
  * - The kubelet acknowledged the Pod, or the Pod lost its sandbox.
  * - The init containers finished.
- * - Another container started or ended.
+ * - Another container started or terminated.
  */
 export function waitingSince(pod: Pod): string | undefined {
   const at = (type: string, status: string): readonly string[] => {

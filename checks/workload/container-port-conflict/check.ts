@@ -10,7 +10,7 @@ import {
   prefetch,
 } from 'kubefault/sdk';
 
-/** The program ends soon after it could not listen, so only the last lines of its log count. */
+/** The program exits soon after it fails to bind the port, so only the last lines of its log count. */
 const lastLines = 100;
 
 export default defineCheck({
@@ -24,20 +24,20 @@ export default defineCheck({
   documents: [PodLog],
   messages: {
     inPod: {
-      text: 'container {container} cannot listen, because another process of the Pod has the port: {line}',
+      text: 'container {container} cannot listen, because another process of the Pod uses the port: {line}',
       repair: 'kubectl edit {object}  # let container {container} listen on a port that no other container uses',
     },
     onNode: {
-      text: 'container {container} cannot listen, because another process of Node {node} has the port: {line}',
+      text: 'container {container} cannot listen, because another process of Node {node} uses the port: {line}',
       repair:
-        'ss -ltnp  # on Node {node}. Stop the program that has the port, or give container {container} another port',
+        'ss -ltnp  # on Node {node}. Stop the process that uses the port, or give container {container} another port',
     },
   },
 
   examine(pod, { cannotTell, older, read, report }) {
     const crashed = containerStatuses(pod).filter(status => {
       const loop = crashLoopOf(status, startedAt => older(startedAt, '2m'));
-      if (loop === 'unknown') cannotTell('how a container ended is not recorded');
+      if (loop === 'unknown') cannotTell('the last termination of a container is not reported');
       return typeof loop === 'object' && loop.data.exitCode !== 0;
     });
     if (containersWithoutState(pod).length > 0) cannotTell('the state of a container is not reported');
@@ -70,7 +70,7 @@ const portInUse =
 /** A socket file that an earlier process has left gives the same error. */
 const unixSocket = /\bunix\b|\.sock\b/i;
 
-/** The log of the last run that ended. While a container waits, its log is still that of the last run. */
+/** The log of the last terminated run. While a container waits, its log is still that of the last run. */
 const logOfCrash = (
   { metadata: { name: pod, namespace = '' } }: Pod,
   { name: container = '', state }: ContainerStatus,

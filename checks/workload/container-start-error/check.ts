@@ -4,7 +4,7 @@ import { linesOfStart, startErrorOf } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'Every container can be created and started',
+  title: 'No container has a CreateContainerError, CreateContainerConfigError, RunContainerError or StartError',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/',
@@ -31,24 +31,24 @@ export default defineCheck({
     const initialized = condition(pod, 'Initialized');
     const isApplication = (name: string): boolean =>
       (pod.status?.containerStatuses ?? []).some(status => status.name === name);
-    let [found, left] = [false, false];
+    let [found, lacksConfig] = [false, false];
     for (const status of containerStatuses(pod)) {
       const error = startErrorOf(status);
-      if (error === 'config') left = true;
-      if (error === 'unknown') cannotTell('how a container ended is not recorded');
+      if (error === 'config') lacksConfig = true;
+      if (error === 'unknown') cannotTell('the last termination of a container is not reported');
       if (typeof error !== 'object') continue;
       found = true;
       const { name: container = '' } = status;
       // ContainersReady is False since the kubelet acknowledged the Pod. Application containers start only after the
-      // init containers, so the end of the init containers counts, too.
+      // init containers, so the completion of the init containers counts, too.
       const done = isApplication(container) && initialized?.status === 'True' ? [initialized.lastTransitionTime] : [];
       const since = later(condition(pod, 'ContainersReady')?.lastTransitionTime, ...done);
-      // An earlier kill of a container that ran does not explain another problem of its start.
+      // An earlier OOM kill does not explain a start error that has another cause.
       const notCausedBy = error.problem.includes('memory') ? [] : ['workload/oom-killed'];
       report(error.message, { container, problem: error.problem }, { key: container, since, notCausedBy });
     }
     if (containersWithoutState(pod).length > 0) return cannotTell('the state of a container is not reported');
-    if (left && !found) skip('waits for a ConfigMap or a Secret that is not there, which has its own check');
+    if (lacksConfig && !found) skip('waits for a missing ConfigMap or Secret, which has its own check');
   },
 
   evidence: linesOfStart,

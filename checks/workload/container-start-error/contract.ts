@@ -15,37 +15,55 @@ export default defineContract(check, {
     'pass-crash',
     'pass-image-after-start-error',
     'pass-completed',
+    'pass-ran-or-crashed',
   ],
   fail: {
     'fail-command-not-found': [
-      { on: 'Deployment shop/cart', message: 'notStarted', text: `${started}: its command is not in its image` },
-    ],
-    'fail-between-attempts': [{ on, message: 'notStarted', text: `${started}: its command is not in its image` }],
-    'fail-just-ended': [{ on, message: 'notStarted', text: `${started}: its command is not in its image` }],
-    'fail-docker': [{ on, message: 'notStarted', text: `${started}: its command is not in its image` }],
-    'fail-shell-finds-no-command': [{ on, message: 'notStarted', text: `${started}: its command is not in its image` }],
-    'fail-not-executable': [{ on, message: 'notStarted', text: `${started}: its command may not be executed` }],
-    'fail-run-as-root': [
-      { on, message: 'notCreated', text: `${created}: it must not run as root, and its image does` },
-    ],
-    'fail-user-by-name': [
-      { on, message: 'notCreated', text: `${created}: it must not run as root, and its image names its user by name` },
-    ],
-    'fail-other-architecture': [
       {
-        on,
+        on: 'Deployment shop/cart',
         message: 'notStarted',
-        text: `${started}: its image is for another CPU architecture than that of the Node`,
+        text: `${started}: its command is not found in its image`,
+        evidence: [
+          'container cart: image registry.example.com/shop/cart:2, command (default of the image), args ["--color","green"]',
+          'RunContainerError: failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init: exec: "--color": executable file not found in $PATH',
+          'on Node worker-1, architecture arm64',
+        ],
       },
     ],
-    'fail-mount': [{ on, message: 'notCreated', text: `${created}: a mount does not fit its image` }],
+    'fail-between-attempts': [{ on, message: 'notStarted', text: `${started}: its command is not found in its image` }],
+    'fail-just-ended': [{ on, message: 'notStarted', text: `${started}: its command is not found in its image` }],
+    'fail-docker': [{ on, message: 'notStarted', text: `${started}: its command is not found in its image` }],
+    'fail-shell-finds-no-command': [
+      { on, message: 'notStarted', text: `${started}: its command is not found in its image` },
+    ],
+    'fail-not-executable': [{ on, message: 'notStarted', text: `${started}: its command is not executable` }],
+    'fail-run-as-root': [
+      { on, message: 'notCreated', text: `${created}: runAsNonRoot is set, and its image runs as root` },
+    ],
+    'fail-user-by-name': [
+      { on, message: 'notCreated', text: `${created}: runAsNonRoot is set, and its image has a non-numeric user` },
+    ],
+    'fail-other-architecture': [
+      { on, message: 'notStarted', text: `${started}: its image is for another CPU architecture (exec format error)` },
+    ],
+    'fail-mount': [
+      { on, message: 'notCreated', text: `${created}: a volume mount does not fit the file system of its image` },
+    ],
     'fail-hook-before-start': [
-      { on, message: 'notStarted', text: `${started}: the kubelet says no more than PreStartHookError` },
+      { on, message: 'notStarted', text: `${started}: the kubelet reports only PreStartHookError` },
     ],
     'fail-init-container': [{ on, message: 'notStarted' }],
     'fail-one-of-two': [{ on, message: 'notStarted' }],
     'fail-root-not-allowed': [{ on: 'Deployment root-not-allowed/cart', message: 'notCreated' }],
     'fail-command-misspelt': [{ on: 'Deployment command-misspelt/cart', message: 'notStarted' }],
+    'fail-never-ran': [
+      { on, message: 'notStarted' },
+      { on: 'Pod shop-2/cart-1', message: 'notStarted' },
+      { on: 'Pod shop-3/cart-1', message: 'notStarted' },
+      { on: 'Pod shop-4/cart-1', message: 'notStarted' },
+    ],
+    'fail-hook-before-create': [{ on, message: 'notCreated' }],
+    'fail-sidecar-after-initialized': [{ on, message: 'notStarted' }],
   },
   notApplicable: [
     'na-deleted',
@@ -53,8 +71,15 @@ export default defineContract(check, {
     'na-config-map-missing',
     'na-key-of-config-map-missing',
     'na-secret-missing',
+    'na-other-keys-missing',
   ],
-  inconclusive: ['inconclusive-just-now', 'inconclusive-initialized-just-now', 'inconclusive-waiting-without-reason'],
+  inconclusive: [
+    'inconclusive-just-now',
+    'inconclusive-initialized-just-now',
+    'inconclusive-waiting-without-reason',
+    'inconclusive-no-last-state',
+    'inconclusive-no-exit-code',
+  ],
   healthyWithout: {
     'Pod status': 'a Pod that no kubelet has acknowledged has started nothing',
   },

@@ -4,7 +4,7 @@ import { condition, defineCheck } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'No container is held back by its CPU limit most of the time',
+  title: 'No container is heavily throttled by its CPU limit',
   severity: 'medium',
   profile: 'workloads',
   reference:
@@ -14,26 +14,26 @@ export default defineCheck({
   documents: [ContainerMetrics],
   options: {
     maxThrottledRatio: {
-      description: 'Highest share of its periods of 100 ms in which a container is held back',
+      description: 'Highest share of CFS periods in which a container may be throttled',
       type: 'number',
       minimum: 0,
       maximum: 1,
       default: 0.25,
     },
-    minPeriods: { description: 'Periods that a container must have worked', type: 'integer', minimum: 1, default: 600 },
+    minPeriods: { description: 'Minimum CFS periods for a finding', type: 'integer', minimum: 1, default: 600 },
   },
   messages: {
-    throttled: 'container {container} is held back by its CPU limit of {limit} in {percent} % of its periods',
+    throttled: 'container {container} is throttled by its CPU limit of {limit} in {percent} % of its CFS periods',
   },
-  repair: 'kubectl set resources {object} -c {container} --limits=cpu=VALUE  # or give its program fewer threads',
+  repair: 'kubectl set resources {object} -c {container} --limits=cpu=VALUE  # or configure fewer threads',
 
   examine(pod, { cannotTell, options, read, report, skip }) {
     const { containers = [], nodeName } = pod.spec ?? {};
     const limited = containers.filter(({ resources }) => resources?.limits?.['cpu']);
     if (limited.length === 0) return skip('has no CPU limit');
-    if (nodeName === undefined || condition(pod, 'ContainersReady') === undefined) return skip('does not run yet');
+    if (nodeName === undefined || condition(pod, 'ContainersReady') === undefined) return skip('is not running yet');
     const metrics = read(ContainerMetrics, { node: nodeName });
-    if (metrics.length === 0) return cannotTell('its kubelet does not report how containers are held back');
+    if (metrics.length === 0) return cannotTell('its kubelet reports no CPU throttling metrics');
     const { name, namespace } = pod.metadata;
     for (const { name: container = '', resources } of limited) {
       const valueOf = (metric: string): number =>

@@ -6,12 +6,18 @@ const on = 'Pod shop/cart-1';
 export default defineContract(check, {
   pass: ['pass-free', 'pass-idle'],
   fail: {
-    'fail-throttled': [{ on, message: 'throttled' }],
+    'fail-throttled': [
+      {
+        on,
+        message: 'throttled',
+        text: 'container cart is throttled by its CPU limit of 100m in 26 % of its CFS periods',
+      },
+    ],
   },
   notApplicable: ['na-no-limit', 'na-not-started', 'na-finished'],
   inconclusive: ['inconclusive-no-counters'],
   healthyWithout: {
-    'Pod spec.**': 'a container without a limit is not held back',
-    'Pod status.**': 'a Pod that does not run yet has no counters',
+    'Pod spec.**': 'a container without a limit is not throttled',
+    'Pod status.**': 'a Pod that is not running yet has no counters',
   },
 });

@@ -14,7 +14,7 @@ const timeToStart = 120_000;
 
 export default defineCheck({
   version: 2,
-  title: 'No container is in a crash loop',
+  title: 'No container is in CrashLoopBackOff or crashes repeatedly',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#container-restarts',
@@ -24,7 +24,7 @@ export default defineCheck({
   grace: '2m',
   options: {
     flapWindow: {
-      description: 'A container that has run for less than this after a crash still counts as looping',
+      description: 'A container that has run for less than this after a crash is still in a crash loop',
       type: 'string',
       format: 'duration',
       default: '2m',
@@ -34,7 +34,7 @@ export default defineCheck({
     backOff: 'container {container} is in CrashLoopBackOff after {restarts}, last exit code {exitCode}',
     flapping: 'container {container} is between two crashes after {restarts}, last exit code {exitCode}',
   },
-  repair: 'Correct what the last lines of the log name. If the last change did it: kubectl rollout undo {object}',
+  repair: 'Correct the error in the log. If the last change caused the error: kubectl rollout undo {object}',
   causedBy: {
     'workload/oom-killed': 'same-pod',
     'workload/container-start-error': 'same-pod',
@@ -61,9 +61,9 @@ export default defineCheck({
   examine(pod, { cannotTell, older, options, report }) {
     for (const status of containerStatuses(pod)) {
       const loop = crashLoopOf(status, startedAt => older(startedAt, options.flapWindow));
-      if (loop === 'unknown') cannotTell('a container was restarted a moment ago, and how it ended is not recorded');
+      if (loop === 'unknown') cannotTell('a container has just restarted, and its last termination is not reported');
       else if (loop) {
-        // The grace ends two minutes after the start of the Pod, however late the latest crash was.
+        // The grace expires two minutes after the start of the Pod, however late the latest crash was.
         const sinceStart = Date.parse(loop.since ?? '') - Date.parse(pod.status?.startTime ?? '');
         const grace = Math.max(0, timeToStart - sinceStart) || 0;
         report(loop.message, loop.data, { key: loop.data.container, since: loop.since, recurs: true, grace });

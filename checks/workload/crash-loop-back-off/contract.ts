@@ -17,6 +17,11 @@ export default defineContract(check, {
         on: 'Deployment shop/cart',
         message: 'backOff',
         text: 'container cart is in CrashLoopBackOff after 7 restarts, last exit code 1',
+        evidence: [
+          'on Node worker-1',
+          'container cart terminated at 2026-01-01T11:59:15Z with exit code 1; Error; an application error',
+          'log of cart: 2026-01-01T11:59:15Z fatal: DATABASE_URL is not set',
+        ],
       },
     ],
     'fail-init-container': [{ on: 'Pod shop/cart-1', message: 'backOff' }],
@@ -38,6 +43,7 @@ export default defineContract(check, {
     'inconclusive-last-end-not-recorded',
     'inconclusive-statefulset-just-updated',
     'inconclusive-init-container-just-started',
+    'inconclusive-within-grace',
   ],
   options: { 'pass-shorter-window': { flapWindow: '30s' } },
   healthyWithout: {

@@ -14,7 +14,7 @@ import {
 
 export default defineCheck({
   version: 2,
-  title: 'Every CronJob starts its Jobs when its schedule says so',
+  title: 'Every CronJob starts its Jobs on schedule',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/',
@@ -23,13 +23,13 @@ export default defineCheck({
   enriches: [Job, EventsOf],
   options: {
     late: {
-      description: 'Delay beyond two missed starts that is normal',
+      description: 'Allowed delay beyond two missed starts',
       type: 'string',
       format: 'duration',
       default: '10m',
     },
     longestRun: {
-      description: 'How long a running Job may hold back the next Job',
+      description: 'How long a running Job may block the next Job',
       type: 'string',
       format: 'duration',
       default: '6h',
@@ -43,11 +43,11 @@ export default defineCheck({
   },
   messages: {
     missed: {
-      text: 'has started no Job since {last}, although its schedule {schedule} has a start at least every {pause}',
-      repair: 'kubectl describe {object}  # the events say why. Then correct the schedule or the Job template',
+      text: 'has started no Job since {last}, although its schedule {schedule} is due at least every {pause}',
+      repair: 'kubectl describe {object}  # the events name the cause. Then correct the schedule or the Job template',
     },
     blocked: {
-      text: 'has started no Job since {last}, because {job} still runs and concurrencyPolicy is Forbid',
+      text: 'has started no Job since {last}, because Job {job} is still active and concurrencyPolicy is Forbid',
       repair: 'kubectl delete job {job} -n {object.namespace}  # set activeDeadlineSeconds in the Job template as well',
     },
     suspended: {
@@ -65,15 +65,15 @@ export default defineCheck({
   examine({ metadata, spec, status }, { cannotTell, older, options, report, skip }) {
     const last = status?.lastScheduleTime;
     if (spec?.suspend) {
-      if (!last) return skip('is suspended, and has never run');
+      if (!last) return skip('is suspended, and has never started a Job');
       return older(last, options.suspendedFor) ? report('suspended', { last }, { since: last }) : skip('is suspended');
     }
     const schedule = spec?.schedule;
     const pause = longestPause(schedule);
-    if (!schedule || pause === undefined) return skip('has a schedule that does not say how often it starts Jobs');
+    if (!schedule || pause === undefined) return skip('has a schedule whose interval is unknown');
     const began = last ?? metadata.creationTimestamp;
-    if (!began) return cannotTell('does not say when it last started a Job');
-    // If the schedule has changed or a suspension has ended, the next start counts from then.
+    if (!began) return cannotTell('has no lastScheduleTime and no creationTimestamp');
+    // If the schedule has changed or the CronJob was resumed, the next start counts from then.
     const from = latest([began, lastManaged(metadata, 'spec') ?? began]) ?? began;
     if (!older(from, 2 * pause + options.late)) return;
     const data = { last: last ?? 'its creation', schedule: excerpt(schedule, 50), pause: formatDuration(pause) };
@@ -89,7 +89,7 @@ export default defineCheck({
   *evidence(cronJob, { get, read }) {
     for (const { name = '' } of cronJob.status?.active ?? []) {
       const job = get(Job, { namespace: cronJob.metadata.namespace, name });
-      if (job) yield `Job ${name} runs since ${job.status?.startTime ?? 'an unknown time'}`;
+      if (job) yield `Job ${name} is active since ${job.status?.startTime ?? 'an unknown time'}`;
     }
     const warnings = read(EventsOf, toRef(cronJob)).filter(({ type }) => type === 'Warning');
     for (const event of warnings.slice(-3)) yield formatEvent(event);

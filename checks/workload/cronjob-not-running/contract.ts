@@ -4,13 +4,17 @@ import check from './check.ts';
 const on = 'CronJob shop/report';
 
 export default defineContract(check, {
-  pass: ['pass-on-time', 'pass-one-missed', 'pass-resumed', 'pass-long-job', 'pass-new', 'pass-yearly'],
+  pass: ['pass-on-time', 'pass-one-missed', 'pass-resumed', 'pass-long-job', 'pass-new', 'pass-yearly', 'pass-late'],
   fail: {
     'fail-missed': [
       {
         on,
         message: 'missed',
-        text: 'has started no Job since 2026-01-01T09:00:00Z, although its schedule 0 * * * * has a start at least every 1h',
+        text: 'has started no Job since 2026-01-01T09:49:00Z, although its schedule 49 * * * * is due at least every 1h',
+        evidence: [
+          'Job report-29454349 is active since 2026-01-01T09:49:00Z',
+          '2026-01-01T11:49:00Z FailedCreate: exceeded quota: jobs',
+        ],
       },
     ],
     'fail-twice-a-day': [{ on, message: 'missed' }],
@@ -19,17 +23,17 @@ export default defineContract(check, {
       {
         on,
         message: 'blocked',
-        text: 'has started no Job since 2026-01-01T02:00:00Z, because report-29453400 still runs and concurrencyPolicy is Forbid',
+        text: 'has started no Job since 2026-01-01T05:00:00Z, because Job report-29453400 is still active and concurrencyPolicy is Forbid',
       },
     ],
     'fail-suspended': [
-      { on, message: 'suspended', text: 'has been suspended since its last start at 2025-10-01T02:00:00Z' },
+      { on, message: 'suspended', text: 'has been suspended since its last start at 2025-12-02T02:00:00Z' },
     ],
   },
   notApplicable: ['na-suspended-lately', 'na-template', 'na-never-starts', 'na-being-deleted'],
   inconclusive: ['inconclusive-no-creation-time'],
   healthyWithout: {
-    'CronJob spec.schedule': 'the API server refuses a CronJob without a schedule',
+    'CronJob spec.schedule': 'the API server rejects a CronJob without a schedule',
     'CronJob status.(lastScheduleTime)': 'a suspended CronJob that has never run is a template for Jobs',
     'CronJob status': 'a suspended CronJob that has never run is a template for Jobs',
   },

@@ -13,13 +13,13 @@ export default defineCheck({
   messages: {
     notReady: 'is not ready: {problem}',
     ignored: {
-      text: 'has no status, because no controller has looked at it',
-      repair: 'kubectl get pods -A  # start the controller for {kind} objects again, or repair it',
+      text: 'has no status, because no controller has reconciled it',
+      repair: 'kubectl get pods -A  # restart or repair the controller for {kind} objects',
     },
     behind: {
-      text: 'is at generation {generation}, and its controller has only seen generation {observed}',
+      text: 'is at generation {generation}, but its observedGeneration is {observed}',
       severity: 'low',
-      repair: 'kubectl get pods -A  # the log of the controller for {kind} objects says why it does not go on',
+      repair: 'kubectl get pods -A  # the log of the controller for {kind} objects names the cause',
     },
   },
   repair: 'kubectl describe {object}  # its conditions and events name the problem',
@@ -36,12 +36,12 @@ export default defineCheck({
     if (spec?.suspend) return skip('is suspended');
     if (!status?.conditions?.length && !status?.health && !status?.operationState)
       return report('ignored', { kind }, { since: metadata.creationTimestamp });
-    if (kind === 'Application' && !status?.health?.status) return cannotTell('does not say whether it is healthy');
+    if (kind === 'Application' && !status?.health?.status) return cannotTell('reports no health status');
     const problems = problemsOf(object);
     if (problems.length > 0)
       return report(
         'notReady',
-        { problem: problems.map(({ words }) => words).join('; ') },
+        { problem: problems.map(({ text }) => text).join('; ') },
         { since: earliest(problems.flatMap(problem => problem.since ?? [])), related: partsOf(object) },
       );
     const { generation = 0 } = metadata;

@@ -11,9 +11,17 @@ export default defineContract(check, {
         text: 'is not ready: Ready is False: DoesNotExist: Issuing certificate as Secret does not exist',
       },
     ],
-    'fail-certificate-ignored': [{ on: 'Certificate shop/cart', message: 'ignored' }],
+    'fail-certificate-ignored': [
+      {
+        on: 'Certificate shop/cart',
+        message: 'ignored',
+        text: 'has no status, because no controller has reconciled it',
+      },
+    ],
     'fail-kustomization': [{ on: 'Kustomization shop/cart', message: 'notReady' }],
-    'fail-helm-release-not-observed': [{ on: 'HelmRelease shop/cart', message: 'behind' }],
+    'fail-helm-release-not-observed': [
+      { on: 'HelmRelease shop/cart', message: 'behind', text: 'is at generation 2, but its observedGeneration is 1' },
+    ],
     'fail-gateway-without-controller': [
       {
         on: 'Gateway shop/cart',
@@ -25,13 +33,18 @@ export default defineContract(check, {
       { on: 'Application shop/cart', message: 'notReady', text: 'is not ready: its health is Degraded' },
     ],
     'fail-application-not-applied': [{ on: 'Application shop/cart', message: 'notReady' }],
+    'fail-application-sync-error': [{ on: 'Application shop/cart', message: 'notReady' }],
   },
   notApplicable: ['na-suspended', 'na-not-installed', 'na-being-deleted'],
-  inconclusive: ['inconclusive-created-just-now', 'inconclusive-gateway-created-just-now'],
+  inconclusive: [
+    'inconclusive-created-just-now',
+    'inconclusive-gateway-created-just-now',
+    'inconclusive-application-without-health',
+  ],
   healthyWithout: {
     '* **.conditions[].type': 'a condition of an unknown type can be False in an object that works',
     'Application status.(operationState.phase)': 'an Application that was never synced has no last sync',
     '* metadata.generation': 'the API server gives every custom resource a generation',
-    '* status.observedGeneration': 'many controllers do not write the generation that they have seen',
+    '* status.observedGeneration': 'many controllers do not write observedGeneration',
   },
 });

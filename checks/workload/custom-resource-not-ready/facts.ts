@@ -9,7 +9,7 @@ interface Condition {
   readonly lastTransitionTime?: string | undefined;
 }
 
-/** The members by which some add-ons say whether an object works. No object has all of them. */
+/** The fields in which some add-ons report whether an object works. No object has all of these fields. */
 export interface Conditioned {
   readonly spec?: { readonly suspend?: boolean };
   readonly status?: {
@@ -24,7 +24,7 @@ export interface Conditioned {
   };
 }
 
-/** Declares a custom resource. `drops` leaves out large members, which can have passwords. */
+/** Declares a custom resource. `drops` leaves out large fields, which can contain passwords. */
 const custom = <const Kind extends string>(apiVersion: string, kind: Kind, drops: readonly string[] = []) =>
   defineResource<KubeObject<Kind, Conditioned>>()({
     id: `${apiVersion}/${kind}`,
@@ -59,7 +59,7 @@ const healthyIfTrue = ['Ready', 'Accepted', 'Programmed'];
 
 export interface Problem {
   /** `Ready is False: DoesNotExist: Secret shop/tls does not exist` */
-  readonly words: string;
+  readonly text: string;
   /** RFC 3339 */
   readonly since: string | undefined;
 }
@@ -72,15 +72,15 @@ export function problemsOf(object: AddOnObject): readonly Problem[] {
   const failing = (status?.conditions ?? [])
     .filter(({ type = '', status }) => healthyIfTrue.includes(type) && status !== 'True')
     .map(({ type, status, reason, message, lastTransitionTime }) => ({
-      words: describe(`${type} is ${status}`, reason, message),
+      text: describe(`${type} is ${status}`, reason, message),
       // The schema of a Gateway gives its first conditions the year 1970.
       since: latest([lastTransitionTime, metadata.creationTimestamp].flatMap(time => time ?? [])),
     }));
   const { health, operationState: sync } = status ?? {};
   if (health?.status === 'Degraded')
-    failing.push({ words: describe('its health is Degraded', health.message), since: health.lastTransitionTime });
+    failing.push({ text: describe('its health is Degraded', health.message), since: health.lastTransitionTime });
   if (sync?.phase === 'Failed' || sync?.phase === 'Error')
-    failing.push({ words: describe('its last sync failed', sync.message), since: sync.finishedAt });
+    failing.push({ text: describe('its last sync failed', sync.message), since: sync.finishedAt });
   return failing;
 }
 

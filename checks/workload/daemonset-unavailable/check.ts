@@ -17,7 +17,7 @@ import {
 
 export default defineCheck({
   version: 1,
-  title: 'Every DaemonSet has a Ready Pod on each Ready Node that it suits',
+  title: 'Every DaemonSet has a Ready Pod on each eligible Ready Node',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/',
@@ -27,7 +27,7 @@ export default defineCheck({
   grace: '5m',
   options: {
     maxUnavailable: {
-      description: 'On so many Nodes a Pod may be missing or not Ready',
+      description: 'Number of Nodes on which the Pod may be missing or not Ready',
       type: 'integer',
       minimum: 0,
       default: 0,
@@ -48,23 +48,23 @@ export default defineCheck({
 
   examine(set, { cannotTell, list, older, options, report, skip }) {
     const { metadata, status = {} } = set;
-    const { desiredNumberScheduled: wanted, numberMisscheduled: misplaced, observedGeneration = 0 } = status;
+    const { desiredNumberScheduled: wanted, numberMisscheduled, observedGeneration = 0 } = status;
     if (wanted === undefined || observedGeneration < (metadata.generation ?? 0))
-      return cannotTell('its controller has not seen the last change');
-    if (wanted === 0) return skip('suits no Node');
+      return cannotTell('its controller has not observed the latest generation');
+    if (wanted === 0) return skip('has no eligible Node');
     const pods = list(Pod, { namespace: metadata.namespace, owner: toRef(set) }).filter(isLive);
     // If a Pod has no readiness probe, it is Ready for a moment after each crash.
     const healthy = pods.filter(pod => !unreadiness(pod) && !isInCrashLoop(pod, older));
     const covered = new Set(healthy.map(({ spec }) => spec?.nodeName));
     // A Pod on a Node that was tainted later does not make up for a missing Pod.
-    if (covered.size >= wanted && misplaced === 0) return;
+    if (covered.size >= wanted && numberMisscheduled === 0) return;
     const missing = list(Node).filter(
       node => !covered.has(node.metadata.name) && isReady(node) && !isVirtualNode(node) && daemonSetSuits(set, node),
     );
     if (missing.length <= options.maxUnavailable) return;
     const unready = missing.flatMap(node => {
       const pod = pods.find(({ spec }) => spec?.nodeName === node.metadata.name);
-      // While a Node was not Ready, its Pods could not be Ready either.
+      // While a Node was NotReady, its Pods could not be Ready either.
       return pod ? [{ pod, since: later(unreadiness(pod)?.since, condition(node, 'Ready')?.lastTransitionTime) }] : [];
     });
     const since = earliest(unready.flatMap(({ since }) => since ?? []));

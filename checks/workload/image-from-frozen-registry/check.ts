@@ -9,7 +9,7 @@ const formerRegistries = ['k8s.gcr.io', 'gcr.io/google-containers', 'gcr.io/goog
 
 export default defineCheck({
   version: 1,
-  title: 'No container needs an image from a registry that gets no new images',
+  title: 'No container uses an image from a frozen registry, such as k8s.gcr.io',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/containers/images/',
@@ -18,7 +18,7 @@ export default defineCheck({
   since: { written: 'spec' },
   options: {
     frozenRegistries: {
-      description: 'Beginnings of image names that get no new images, such as docker.io/bitnami',
+      description: 'Prefixes of image names in frozen registries, such as docker.io/bitnami',
       type: 'array',
       items: { type: 'string' },
       default: formerRegistries as readonly string[],
@@ -26,7 +26,7 @@ export default defineCheck({
   },
   messages: {
     frozen: {
-      text: 'takes image {image} of container {container} from {registry}, which gets no new images',
+      text: 'uses image {image} in container {container}, but {registry} is frozen and gets no new images',
       repair: 'kubectl set image {object} {container}={replacement}  # also change the manifest or the Helm values',
     },
   },
@@ -35,10 +35,10 @@ export default defineCheck({
     const leftOut = object.kind === 'Pod' ? undefined : templateLeftOut(object, { list });
     if (leftOut) return skip(leftOut);
     const spec = podSpecOf(object);
-    if (!spec?.containers?.length) return cannotTell('names no container');
+    if (!spec?.containers?.length) return cannotTell('has no containers in its spec');
     for (const { container, image, full } of imagesIn(spec)) {
       if (!image) return cannotTell(`the image of container ${container} is not known`);
-      const registry = options.frozenRegistries.find(beginning => full.startsWith(`${beginning}/`));
+      const registry = options.frozenRegistries.find(prefix => full.startsWith(`${prefix}/`));
       if (!registry) continue;
       const isFormer = formerRegistries.includes(registry);
       const replacement = isFormer ? `registry.k8s.io${full.slice(registry.length)}` : 'IMAGE';

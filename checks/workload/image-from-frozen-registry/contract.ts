@@ -10,7 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'frozen',
-        text: 'takes image k8s.gcr.io/node-problem-detector:v0.1 of container cart from k8s.gcr.io, which gets no new images',
+        text: 'uses image k8s.gcr.io/node-problem-detector:v0.1 in container cart, but k8s.gcr.io is frozen and gets no new images',
       },
     ],
     'fail-older-registry': [{ on, message: 'frozen' }],
@@ -18,9 +18,17 @@ export default defineContract(check, {
     'fail-pod-of-deployment': [{ on: 'Deployment shop/cart', message: 'frozen' }],
     'fail-cron-job': [{ on: 'CronJob shop/cart', message: 'frozen' }],
     'fail-other-registry': [{ on, message: 'frozen' }],
+    'fail-other-prefixes': [
+      { on, message: 'frozen' },
+      { on: 'Pod shop-2/cart-1', message: 'frozen' },
+      { on: 'Pod shop-3/cart-1', message: 'frozen' },
+    ],
   },
   notApplicable: ['na-deployment-at-zero', 'na-finished', 'na-being-deleted'],
-  inconclusive: ['inconclusive-no-container'],
-  options: { 'fail-other-registry': { frozenRegistries: ['docker.io/bitnami'] } },
+  inconclusive: ['inconclusive-no-container', 'inconclusive-no-image'],
+  options: {
+    'fail-other-prefixes': { frozenRegistries: ['docker.io/library', 'localhost', 'registry:5000'] },
+    'fail-other-registry': { frozenRegistries: ['docker.io/bitnami'] },
+  },
   healthyWithout: { 'Pod spec.(initContainers[])': 'a Pod without the init container needs no image for it' },
 });

@@ -7,7 +7,7 @@ const pullErrors = new Set(['ErrImagePull', 'ImagePullBackOff', 'RegistryUnavail
 
 export default defineCheck({
   version: 1,
-  title: 'Every container has its image',
+  title: 'No container is in ImagePullBackOff or ErrImagePull, or has another image error',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/containers/images/',
@@ -18,20 +18,20 @@ export default defineCheck({
   messages: {
     notPulled: 'image {image} of container {container} cannot be pulled: {problem}',
     invalidName: {
-      text: 'image {image} of container {container} is no valid image name',
+      text: 'image {image} of container {container} is not a valid image name (InvalidImageName)',
       repair: 'kubectl set image {object} {container}=IMAGE',
     },
     neverPulled: {
-      text: 'image {image} of container {container} is not on the Node, and its pull policy is Never',
+      text: 'image {image} of container {container} is not on the Node, and may not be pulled (ErrImageNeverPull)',
       repair: 'kubectl edit {object}  # set imagePullPolicy of container {container} to IfNotPresent',
     },
     notInspected: {
-      text: 'image {image} of container {container} is on the Node and cannot be inspected',
+      text: 'image {image} of container {container} is on the Node, but cannot be inspected (ImageInspectError)',
       repair: 'crictl rmi {image}  # on Node {node}. The kubelet then pulls the image again',
     },
   },
   repair:
-    'kubectl set image {object} {container}=IMAGE  # if the name is right, repair the registry or its pull secret',
+    'kubectl set image {object} {container}=IMAGE  # if the name is right, repair the registry or the imagePullSecrets',
   causedBy: {
     'workload/image-pull-secret-missing': 'same-pod',
     'workload/image-from-frozen-registry': ['owner', 'same-pod'],
@@ -58,11 +58,11 @@ export default defineCheck({
     const { nodeName, imagePullSecrets = [], initContainers = [], containers = [] } = pod.spec ?? {};
     const secrets = imagePullSecrets.map(({ name }) => name).join(', ') || 'none';
     return [
-      `on Node ${nodeName}, pull secrets: ${secrets}`,
+      `on Node ${nodeName}, imagePullSecrets: ${secrets}`,
       ...containerStatuses(pod).flatMap(({ name, state }) => {
         if (!state?.waiting) return [];
         const policy = [...initContainers, ...containers].find(container => container.name === name)?.imagePullPolicy;
-        return `container ${name}, pull policy ${policy ?? '(default)'}: ${state.waiting.reason}: ${excerpt(state.waiting.message ?? '')}`;
+        return `container ${name}, imagePullPolicy ${policy ?? '(default)'}: ${state.waiting.reason}: ${excerpt(state.waiting.message ?? '')}`;
       }),
     ];
   },

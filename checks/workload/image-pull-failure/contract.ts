@@ -8,21 +8,21 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'notPulled',
-        text: 'image registry.example.com/shop/cart:2 of container cart cannot be pulled: the registry does not have it',
+        text: 'image registry.example.com/shop/cart:2 of container cart cannot be pulled: the image is not found in the registry',
       },
     ],
     'fail-back-off': [
       {
         on: 'Pod shop/cart-1',
         message: 'notPulled',
-        text: 'image registry.example.com/shop/cart:2 of container cart cannot be pulled: the kubelet says no more than ImagePullBackOff',
+        text: 'image registry.example.com/shop/cart:2 of container cart cannot be pulled: the kubelet reports only ImagePullBackOff',
       },
     ],
     'fail-rate-limit': [
       {
         on: 'Pod shop/cart-1',
         message: 'notPulled',
-        text: 'image registry.example.com/shop/cart:2 of container cart cannot be pulled: the registry limits the rate of pulls',
+        text: 'image registry.example.com/shop/cart:2 of container cart cannot be pulled: the rate limit of the registry is exceeded',
       },
     ],
     'fail-name-holds-denied': [
@@ -36,18 +36,47 @@ export default defineContract(check, {
       {
         on: 'Pod shop/cart-1',
         message: 'notPulled',
-        text: 'image registry.example.com/shop/cart:2 of container cart cannot be pulled: it has no variant for the platform of the Node',
+        text: 'image registry.example.com/shop/cart:2 of container cart cannot be pulled: the image has no manifest for the platform of the Node',
       },
     ],
-    'fail-signature': [{ on: 'Pod shop/cart-1', message: 'notPulled' }],
-    'fail-invalid-name': [{ on: 'Pod shop/cart-1', message: 'invalidName' }],
-    'fail-never-pulled': [{ on: 'Pod shop/cart-1', message: 'neverPulled' }],
-    'fail-not-inspected': [{ on: 'Pod shop/cart-1', message: 'notInspected' }],
+    'fail-signature': [
+      {
+        on: 'Pod shop/cart-1',
+        message: 'notPulled',
+        text: 'image registry.example.com/shop/cart:2 of container cart cannot be pulled: the signature is not valid (SignatureValidationFailed)',
+      },
+    ],
+    'fail-invalid-name': [
+      {
+        on: 'Pod shop/cart-1',
+        message: 'invalidName',
+        text: 'image shop/Cart:2 of container cart is not a valid image name (InvalidImageName)',
+      },
+    ],
+    'fail-never-pulled': [
+      {
+        on: 'Pod shop/cart-1',
+        message: 'neverPulled',
+        text: 'image registry.example.com/shop/cart:2 of container cart is not on the Node, and may not be pulled (ErrImageNeverPull)',
+      },
+    ],
+    'fail-not-inspected': [
+      {
+        on: 'Pod shop/cart-1',
+        message: 'notInspected',
+        text: 'image registry.example.com/shop/cart:2 of container cart is on the Node, but cannot be inspected (ImageInspectError)',
+      },
+    ],
     'fail-init-container': [
       {
         on: 'Pod shop/cart-1',
         message: 'notPulled',
-        text: 'image lab/migrate:1 of container migrate cannot be pulled: the registry denies access to it',
+        text: 'image lab/migrate:1 of container migrate cannot be pulled: the registry denies access',
+        evidence: [
+          'on Node worker-1, imagePullSecrets: none',
+          'container migrate, imagePullPolicy (default): ErrImagePull: unauthorized: authentication required',
+          'container cart, imagePullPolicy (default): PodInitializing: ',
+        ],
       },
     ],
     'fail-two-containers': [
@@ -61,8 +90,9 @@ export default defineContract(check, {
     'inconclusive-failed-a-minute-ago',
     'inconclusive-no-condition',
     'inconclusive-waiting-without-reason',
+    'inconclusive-within-grace',
   ],
   healthyWithout: {
-    'Pod status': 'no kubelet has acknowledged the Pod, so none has tried to pull',
+    'Pod status': 'no kubelet has acknowledged the Pod, so no pull has begun',
   },
 });

@@ -3,12 +3,12 @@ import { containerStatuses, defineCheck, eventTimes, minorVersion, podEvents } f
 
 /** The kubelet limits its events about one Pod to one in five minutes, if there are many. */
 const repeated = '15m';
-/** Most Pods have mounted their volumes after this time. The kubelet then looks for the pull secrets. */
+/** Most Pods have mounted their volumes after this time. The kubelet then retrieves the pull secrets. */
 const starts = '3m';
 
 export default defineCheck({
   version: 1,
-  title: 'Every Secret exists that a Pod names for pulling its images',
+  title: 'Every Secret in the imagePullSecrets of a Pod exists',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/tasks/configure-pod-container/pull-image-private-registry/',
@@ -16,9 +16,9 @@ export default defineCheck({
   ignores: ['finished', 'being-deleted'],
   reads: [Event, Node],
   messages: {
-    missing: 'names pull secret {secret}, which does not exist in its namespace',
+    missing: 'has imagePullSecret {secret}, which does not exist (FailedToRetrieveImagePullSecret)',
     missingForPull: {
-      text: 'cannot pull an image, and its pull secret {secret} does not exist in its namespace',
+      text: 'cannot pull an image, and its imagePullSecret {secret} does not exist in its namespace',
       severity: 'high',
     },
   },
@@ -30,28 +30,28 @@ export default defineCheck({
     const secrets = imagePullSecrets.flatMap(({ name }) => name || []);
     if (secrets.length === 0) return;
     const statuses = containerStatuses(pod);
-    if (!nodeName && statuses.length === 0) return skip('is on no Node yet');
-    const complaints = derive(podEvents)
+    if (!nodeName && statuses.length === 0) return skip('is not scheduled');
+    const warnings = derive(podEvents)
       .of(pod)
       .filter(({ reason }) => reason === 'FailedToRetrieveImagePullSecret')
       .map(event => ({ ...eventTimes(event), missing: secretsIn(event.message) }))
       .filter(({ last }) => last === undefined || !older(last, repeated));
-    if (complaints.some(({ missing }) => !missing)) return cannotTell('an event does not name the missing pull secret');
+    if (warnings.some(({ missing }) => !missing)) return cannotTell('an event does not name the missing pull secret');
     const waits = statuses.some(({ state }) => pullErrors.has(state?.waiting?.reason ?? ''));
     for (const secret of secrets) {
-      const found = complaints.find(({ missing }) => missing?.includes(secret));
+      const found = warnings.find(({ missing }) => missing?.includes(secret));
       if (found) report(waits ? 'missingForPull' : 'missing', { secret }, { key: secret, since: found.first });
     }
-    if (complaints.length > 0) return;
+    if (warnings.length > 0) return;
     const version = get(Node, { name: nodeName ?? '' })?.status?.nodeInfo?.kubeletVersion;
     if ((minorVersion(version) ?? 0) < 28)
       return cannotTell('only a kubelet from v1.28 on reports missing pull secrets');
-    const hasLooked = containerStatuses(pod).some(
+    const hasRetrieved = containerStatuses(pod).some(
       ({ imageID, state }) => imageID || !settingUp.has(state?.waiting?.reason),
     );
-    if (hasLooked) return;
+    if (hasRetrieved) return;
     const since = pod.status?.startTime;
-    cannotTell('the kubelet has not looked for the pull secrets yet', since ? { since, grace: starts } : undefined);
+    cannotTell('the kubelet has not retrieved the pull secrets yet', since ? { since, grace: starts } : undefined);
   },
 });
 

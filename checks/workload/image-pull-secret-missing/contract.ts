@@ -4,16 +4,26 @@ import check from './check.ts';
 const on = 'Pod shop/cart-1';
 
 export default defineContract(check, {
-  pass: ['pass-no-event', 'pass-no-pull-secret', 'pass-created-since', 'pass-event-of-earlier-pod'],
+  pass: [
+    'pass-no-event',
+    'pass-no-pull-secret',
+    'pass-created-since',
+    'pass-event-of-earlier-pod',
+    'pass-other-secret-missing',
+  ],
   fail: {
     'fail-running': [
-      { on, message: 'missing', text: 'names pull secret regcred, which does not exist in its namespace' },
+      {
+        on,
+        message: 'missing',
+        text: 'has imagePullSecret regcred, which does not exist (FailedToRetrieveImagePullSecret)',
+      },
     ],
     'fail-image-not-pulled': [
       {
         on,
         message: 'missingForPull',
-        text: 'cannot pull an image, and its pull secret regcred does not exist in its namespace',
+        text: 'cannot pull an image, and its imagePullSecret regcred does not exist in its namespace',
       },
     ],
     'fail-both-secrets': [
@@ -22,13 +32,19 @@ export default defineContract(check, {
     ],
     'fail-one-of-two': [{ on, message: 'missing' }],
     'fail-event-without-time': [{ on, message: 'missing' }],
+    'fail-err-image-pull': [{ on, message: 'missingForPull' }],
   },
   notApplicable: ['na-not-scheduled', 'na-being-deleted', 'na-finished'],
-  inconclusive: ['inconclusive-old-kubelet', 'inconclusive-volumes-not-mounted', 'inconclusive-event-without-names'],
+  inconclusive: [
+    'inconclusive-old-kubelet',
+    'inconclusive-volumes-not-mounted',
+    'inconclusive-event-without-names',
+    'inconclusive-no-statuses',
+  ],
   healthyWithout: {
     'Event involvedObject': 'the event is then about no Pod',
     'Event involvedObject.name': 'the event is then about no Pod',
     'Event reason': 'an event with another reason reports no missing Secret',
-    'Pod spec.imagePullSecrets.**': 'a Pod without pull secrets needs none',
+    'Pod spec.imagePullSecrets.**': 'a Pod without imagePullSecrets needs no pull secret',
   },
 });

@@ -5,7 +5,7 @@ import { blockingInit, problemOfInit } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'Every init container does its work and lets the containers behind it start',
+  title: 'No Pod is stuck in Init because an init container fails or hangs',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-application/debug-init-containers/',
@@ -14,7 +14,7 @@ export default defineCheck({
   enriches: [Service, PodLog],
   options: {
     maxInitDuration: {
-      description: 'Longest run of one init container that is normal',
+      description: 'How long one init container may run',
       type: 'string',
       format: 'duration',
       default: '10m',
@@ -22,14 +22,13 @@ export default defineCheck({
   },
   messages: {
     failed: {
-      text: 'init container {container}, {place}, ended with {end}, and what comes after it does not start',
-      repair: 'kubectl logs {pod} -n {object.namespace} -c {container} --tail=20  # says why it fails',
+      text: 'is stuck in Init: init container {container} ({place}) terminated with {end}',
+      repair: 'kubectl logs {pod} -n {object.namespace} -c {container} --tail=20  # shows why the container fails',
     },
-    runsTooLong:
-      'init container {container}, {place}, has run for more than {most}, and what comes after it does not start',
-    notStarted: 'sidecar {container}, {place}, has not started within {most}, and what comes after it does not start',
+    runsTooLong: 'is stuck in Init: init container {container} ({place}) has run for more than {most}',
+    notStarted: 'is stuck in Init: sidecar {container} ({place}) has not started within {most}',
   },
-  repair: 'kubectl logs {pod} -n {object.namespace} -c {container} --tail=20  # says what it waits for',
+  repair: 'kubectl logs {pod} -n {object.namespace} -c {container} --tail=20  # shows what the container waits for',
   causedBy: {
     'config/dependency-name-unresolvable': 'same-pod',
     'config/dependency-port-mismatch': 'same-pod',
@@ -45,10 +44,10 @@ export default defineCheck({
 
   examine(pod, { cannotTell, older, options, report, skip }) {
     if (!pod.spec?.initContainers?.length) return skip('has no init containers');
-    const hasAllEnded = (pod.status?.containerStatuses ?? []).every(({ state }) => state?.terminated);
-    if (condition(pod, 'Initialized')?.status === 'True' && !hasAllEnded) return;
+    const allTerminated = (pod.status?.containerStatuses ?? []).every(({ state }) => state?.terminated);
+    if (condition(pod, 'Initialized')?.status === 'True' && !allTerminated) return;
     const blocking = blockingInit(pod);
-    if (blocking === 'not-taken-on') return skip('no kubelet has reported on its containers');
+    if (blocking === 'unacknowledged') return skip('has no container status from a kubelet yet');
     if (!blocking) return;
     const problem = problemOfInit(pod, blocking, startedAt => older(startedAt, options.maxInitDuration));
     if (problem === 'unknown') return cannotTell('the state of an init container is not reported');

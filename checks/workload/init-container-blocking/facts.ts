@@ -12,12 +12,12 @@ interface BlockingInit {
 
 /**
  * The first init container that is not done. Init containers run in order, so this container blocks the Pod. An
- * ordinary init container is done if it terminated with exit code 0. A sidecar is done once it has started. Undefined: all
- * init containers are done. `not-taken-on`: no kubelet has acknowledged the Pod.
+ * ordinary init container is done if it terminated with exit code 0. A sidecar is done once it has started. Undefined:
+ * all init containers are done. `unacknowledged`: no kubelet has acknowledged the Pod.
  * https://kubernetes.io/docs/concepts/workloads/pods/init-containers/#detailed-behavior
  */
-export function blockingInit(pod: Pod): BlockingInit | 'not-taken-on' | undefined {
-  if (containerStatuses(pod).length === 0 && !pod.status?.startTime) return 'not-taken-on';
+export function blockingInit(pod: Pod): BlockingInit | 'unacknowledged' | undefined {
+  if (containerStatuses(pod).length === 0 && !pod.status?.startTime) return 'unacknowledged';
   const all = pod.spec?.initContainers ?? [];
   for (const [i, container] of all.entries()) {
     const status = pod.status?.initContainerStatuses?.find(({ name }) => name === container.name);
@@ -38,7 +38,7 @@ interface InitProblem {
 
 /**
  * Finds out why an init container blocks the Pod. Undefined: the container still has time, or another check reports the
- * cause, such as a missing image. `isOver` says if an init container that began at this time has taken too long.
+ * cause, such as a missing image. `isOver`: has an init container that began at this time taken too long?
  *
  * If a failed init container runs again, this attempt may succeed, so the finding gets a grace. Between two attempts,
  * the finding has no grace.
@@ -51,7 +51,7 @@ export function problemOfInit(
   const { running, terminated, waiting } = status?.state ?? {};
   if (!running && !terminated && !waiting?.reason) return 'unknown';
   if (isSidecar) {
-    // If a sidecar cannot start or crashes again and again, other checks report the cause.
+    // If a sidecar cannot start or crashes repeatedly, other checks report the cause.
     if (waiting) return undefined;
     if (running && status?.started === undefined) return 'unknown';
     const since = reachedAt(pod, container.name);
@@ -70,8 +70,8 @@ export function problemOfInit(
 }
 
 /**
- * When an init container was allowed to start (RFC 3339). The latest end of another init container gives the time. If
- * no other init container has ended, the start of the Pod on its Node counts.
+ * When an init container was allowed to start (RFC 3339). The latest termination of another init container gives the
+ * time. If there is no such termination, the start of the Pod on its Node counts.
  */
 const reachedAt = (pod: Pod, container: string | undefined): string | undefined =>
   latest(

@@ -4,7 +4,7 @@ import { condition, defineCheck, excerpt, lastLogLines, ownerOf, toRef } from 'k
 
 export default defineCheck({
   version: 1,
-  title: 'No Job has failed lately',
+  title: 'No Job has failed recently',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/controllers/job/#pod-backoff-failure-policy',
@@ -23,7 +23,7 @@ export default defineCheck({
     failed: {
       text: 'has failed: {reason}: {message}',
       repair:
-        'kubectl logs job/{job} -n {object.namespace} --all-containers  # correct what the log names, then create the Job again',
+        'kubectl logs job/{job} -n {object.namespace} --all-containers  # correct the error, then recreate the Job',
     },
   },
   causedBy: {
@@ -34,13 +34,13 @@ export default defineCheck({
   },
 
   examine(job, { list, older, options, report }) {
-    // The condition FailureTarget comes before Failed, while the last Pods end.
+    // The condition FailureTarget comes before Failed, while the last Pods terminate.
     const failed = [condition(job, 'Failed'), condition(job, 'FailureTarget')].find(found => found?.status === 'True');
     if (!failed) return;
     const since = failed.lastTransitionTime;
     if (since && older(since, options.window)) return;
     if (list(Job, { namespace: job.metadata.namespace }).some(other => hasReplaced(job, other))) return;
-    const message = excerpt(failed.message || 'its controller gives no message');
+    const message = excerpt(failed.message || 'its controller reports no message');
     report('failed', { reason: failed.reason ?? 'unknown reason', message, job: job.metadata.name }, { since });
   },
 

@@ -11,6 +11,7 @@ export default defineContract(check, {
         on,
         message: 'failed',
         text: 'has failed: BackoffLimitExceeded: Job has reached the specified backoff limit',
+        evidence: ['3 failed and 0 succeeded Pods, backoffLimit 2'],
       },
     ],
     'fail-last-pods-end': [{ on, message: 'failed' }],

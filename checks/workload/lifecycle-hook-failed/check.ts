@@ -3,7 +3,7 @@ import { containerStatuses, containersWithoutState, defineCheck, eventTimes, pod
 
 export default defineCheck({
   version: 1,
-  title: 'No lifecycle hook of a Pod has failed lately',
+  title: 'No postStart or preStop hook has failed recently',
   severity: 'low',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/',
@@ -15,12 +15,12 @@ export default defineCheck({
   },
   messages: {
     postStart: {
-      text: 'container {container} is killed after each start, because its postStart hook fails',
+      text: 'container {container} is killed after each start, because its postStart hook fails (FailedPostStartHook)',
       severity: 'high',
       repair: 'kubectl edit {object}  # correct the postStart hook of container {container}, or remove it',
     },
     preStop: {
-      text: 'container {container} was stopped without its preparation, because its preStop hook failed',
+      text: 'container {container} was terminated although its preStop hook failed (FailedPreStopHook)',
       repair:
         'kubectl edit {object}  # let the preStop hook of container {container} succeed within terminationGracePeriodSeconds',
     },
@@ -29,7 +29,7 @@ export default defineCheck({
 
   examine(pod, { cannotTell, derive, older, options, report, skip }) {
     const { initContainers = [], containers = [] } = pod.spec ?? {};
-    if (containers.length === 0) return cannotTell('names no container');
+    if (containers.length === 0) return cannotTell('has no containers in its spec');
     const hooked = [...initContainers, ...containers].filter(
       ({ lifecycle }) => lifecycle?.postStart || lifecycle?.preStop,
     );
@@ -55,7 +55,7 @@ export default defineCheck({
   },
 
   evidence: ({ spec: { terminationGracePeriodSeconds = 30 } = {} }) => [
-    `its containers have ${terminationGracePeriodSeconds}s to end, including their preStop hooks`,
+    `its containers have ${terminationGracePeriodSeconds}s to terminate, including their preStop hooks`,
   ],
 });
 

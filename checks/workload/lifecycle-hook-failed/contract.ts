@@ -11,7 +11,8 @@ export default defineContract(check, {
       {
         on,
         message: 'postStart',
-        text: 'container cart is killed after each start, because its postStart hook fails',
+        text: 'container cart is killed after each start, because its postStart hook fails (FailedPostStartHook)',
+        evidence: ['its containers have 30s to terminate, including their preStop hooks'],
       },
     ],
     'fail-post-start-without-event': [{ on, message: 'postStart' }],
@@ -19,18 +20,20 @@ export default defineContract(check, {
       {
         on,
         message: 'preStop',
-        text: 'container cart was stopped without its preparation, because its preStop hook failed',
+        text: 'container cart was terminated although its preStop hook failed (FailedPreStopHook)',
       },
     ],
     'fail-pre-stop-while-deleted': [{ on, message: 'preStop' }],
+    'fail-event-without-time': [{ on, message: 'postStart' }],
   },
   notApplicable: ['na-no-hook', 'na-finished'],
+  inconclusive: ['inconclusive-no-container', 'inconclusive-no-status-of-container'],
   healthyWithout: {
     'Event reason': otherEvent,
     'Event involvedObject': otherEvent,
     'Event involvedObject.name': otherEvent,
     'Pod status': 'a Pod that no kubelet has acknowledged has started nothing',
     'Pod spec.containers[]': 'a container that does not exist has no hook',
-    'Pod spec.containers[].lifecycle.**': 'a container without a hook cannot fail at it',
+    'Pod spec.containers[].lifecycle.**': 'a container without a hook has no failed hook',
   },
 });

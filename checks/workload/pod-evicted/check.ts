@@ -3,7 +3,7 @@ import { condition, containerStatuses, defineCheck, excerpt, latest, ownerOf } f
 
 export default defineCheck({
   version: 1,
-  title: 'No Pod was evicted by its kubelet lately',
+  title: 'No Pod was recently Evicted by its kubelet',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/',
@@ -12,17 +12,17 @@ export default defineCheck({
   options: {
     window: { description: 'Older evictions do not count', type: 'string', format: 'duration', default: '6h' },
     maxEvictions: {
-      description: 'So many Pods of a controller may be evicted',
+      description: 'Number of Pods of one controller that may be Evicted',
       type: 'integer',
       minimum: 0,
       default: 0,
     },
   },
   messages: {
-    evicted: 'was evicted from Node {node}: {message}',
-    evictedOften: { text: 'was evicted from Node {node}, as {others} others were: {message}', severity: 'high' },
+    evicted: 'was Evicted from Node {node}: {message}',
+    evictedOften: { text: 'was Evicted from Node {node}, like {others} other Pods: {message}', severity: 'high' },
     lost: {
-      text: 'was evicted from Node {node}, and no controller replaces it: {message}',
+      text: 'was Evicted from Node {node}, and no controller replaces it: {message}',
       severity: 'high',
     },
   },
@@ -52,7 +52,7 @@ export default defineCheck({
   },
 });
 
-/** When the kubelet evicted the Pod (RFC 3339). Undefined: the Pod does not say. */
+/** When the kubelet evicted the Pod (RFC 3339). Undefined: the status has no time. */
 const evictedAt = (pod: Pod): string | undefined =>
   condition(pod, 'DisruptionTarget')?.lastTransitionTime ??
   latest(containerStatuses(pod).flatMap(({ state }) => state?.terminated?.finishedAt ?? [])) ??

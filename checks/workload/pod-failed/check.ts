@@ -4,7 +4,7 @@ import { containerStatuses, defineCheck, describeEnd, excerpt, lastLogLines, lat
 
 export default defineCheck({
   version: 1,
-  title: 'No Pod without a controller has failed lately',
+  title: 'No Pod without a controller has Failed recently',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-phase',
@@ -22,11 +22,11 @@ export default defineCheck({
   messages: {
     crashed: {
       text: 'has failed, because container {container} terminated with exit code {exitCode}',
-      repair: 'kubectl logs {object} -c {container}  # correct what the log names, then create the Pod again',
+      repair: 'kubectl logs {object} -c {container}  # correct the error in the log, then recreate the Pod',
     },
     ended: {
       text: 'has failed: {reason}: {message}',
-      repair: 'Create the Pod again, through a Deployment or a Job: these replace a Pod that fails.',
+      repair: 'Recreate the Pod through a Deployment or a Job. These controllers replace a Failed Pod.',
     },
   },
   causedBy: {
@@ -39,18 +39,18 @@ export default defineCheck({
     const { phase, reason, message, startTime } = pod.status ?? {};
     if (phase !== 'Failed') return;
     if (ownerOf(pod)) return skip('has a controller, which decides if the failure matters');
-    if (reason === 'Evicted') return skip('was evicted, which has its own check');
-    const ends = containerStatuses(pod).flatMap(({ name: container = '', state }) =>
+    if (reason === 'Evicted') return skip('was Evicted, which has its own check');
+    const terminations = containerStatuses(pod).flatMap(({ name: container = '', state }) =>
       state?.terminated ? [{ container, ...state.terminated }] : [],
     );
-    const since = latest(ends.flatMap(({ finishedAt }) => finishedAt ?? [])) ?? startTime;
+    const since = latest(terminations.flatMap(({ finishedAt }) => finishedAt ?? [])) ?? startTime;
     if (since && older(since, options.window)) return;
-    const crash = ends.find(({ exitCode }) => exitCode !== 0);
+    const crash = terminations.find(({ exitCode }) => exitCode !== 0);
     if (!reason && crash) {
       const { container, exitCode = 'unknown' } = crash;
       return report('crashed', { container, exitCode }, { since });
     }
-    const text = excerpt(message || 'the kubelet gives no message');
+    const text = excerpt(message || 'the kubelet reports no message');
     report('ended', { reason: reason ?? 'unknown reason', message: text }, { since });
   },
 

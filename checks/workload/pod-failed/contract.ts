@@ -7,14 +7,19 @@ export default defineContract(check, {
   pass: ['pass-succeeded', 'pass-failed-long-ago'],
   fail: {
     'fail-exit-code': [
-      { on, message: 'crashed', text: 'has failed, because container migrate terminated with exit code 3' },
-    ],
-    'fail-refused-by-kubelet': [
       {
         on,
-        message: 'ended',
-        text: 'has failed: OutOfcpu: Pod was rejected: Node did not have enough resource: cpu',
+        message: 'crashed',
+        text: 'has failed, because container migrate terminated with exit code 3',
+        evidence: [
+          'container backup terminated at 2025-12-31T12:00:00Z with exit code 0; success',
+          'container migrate terminated at 2025-12-31T12:01:00Z with exit code 3',
+          'log of migrate: 2025-12-31T12:01:00Z error: table orders is locked',
+        ],
       },
+    ],
+    'fail-refused-by-kubelet': [
+      { on, message: 'ended', text: 'has failed: OutOfcpu: Pod was rejected: Node did not have enough resource: cpu' },
     ],
     'fail-node-shut-down': [{ on, message: 'ended' }],
   },

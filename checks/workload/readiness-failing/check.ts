@@ -7,7 +7,7 @@ const grace = 180_000;
 
 export default defineCheck({
   version: 1,
-  title: 'Every running Pod is Ready',
+  title: 'Every Running Pod is Ready',
   severity: 'medium',
   profile: 'workloads',
   reference:
@@ -18,14 +18,14 @@ export default defineCheck({
   enriches: [Service, EventsOf],
   grace: '3m',
   messages: {
-    notReady: 'runs and is not Ready: {problem}',
+    notReady: 'is Running but not Ready: {problem}',
     noneReady: {
       escalates: 'notReady',
-      text: 'runs and is not Ready, and no other Pod stands in for it: {problem}',
+      text: 'is Running but not Ready, and no other replica is Ready: {problem}',
       severity: 'high',
     },
   },
-  repair: 'kubectl logs {pod} -n {object.namespace} -c {container} --tail=20  # says why it is not ready',
+  repair: 'kubectl logs {pod} -n {object.namespace} -c {container} --tail=20  # shows why the container is not ready',
   causedBy: {
     'config/credentials-rejected': 'same-pod',
     'config/dependency-name-unresolvable': 'same-pod',
@@ -44,11 +44,11 @@ export default defineCheck({
     if (ownerOf(pod)?.kind === 'Job') return skip('belongs to a Job');
     if (ready?.status === 'True') return;
     if (ready?.reason === 'PodCompleted') return skip('its containers have finished');
-    if (pod.status?.phase === 'Pending') return skip('has not started');
+    if (pod.status?.phase === 'Pending') return skip('is Pending');
     const containers = runningContainers(pod);
     if (containersWithoutState(pod).length > 0 || !containers.some(({ status }) => status))
       return cannotTell('the state of a container is not reported');
-    if (containers.some(({ status }) => !status?.state?.running)) return skip('a container of it does not run');
+    if (containers.some(({ status }) => !status?.state?.running)) return skip('has a container that is not running');
     const { problem, since, allowed, affected } = unreadinessOf(pod, containers);
     const { name: container = '' } = affected[0] ?? containers[0]?.container ?? {};
     const data = { problem, container, pod: pod.metadata.name };

@@ -2,18 +2,28 @@ import { defineContract } from 'kubefault/testing';
 import check from './check.ts';
 
 const on = 'Pod shop/cart-1';
-const alone = 'runs and is not Ready, and no other Pod stands in for it';
+const alone = 'is Running but not Ready, and no other replica is Ready';
 
 export default defineContract(check, {
   pass: ['pass-ready', 'pass-ready-beside-unready'],
   fail: {
-    'fail-probe': [{ on, message: 'noneReady' }],
-    'fail-bare-pod': [{ on, message: 'noneReady', text: `${alone}: container cart does not pass its readiness probe` }],
+    'fail-probe': [
+      {
+        on,
+        message: 'noneReady',
+        evidence: [
+          'on Node worker-1',
+          'probe of container cart: GET :8080/ready, every 10s, timeout 1s, 3 failures',
+          "2026-01-01T11:59:55Z Readiness probe failed: couldn't find port: web",
+        ],
+      },
+    ],
+    'fail-bare-pod': [{ on, message: 'noneReady', text: `${alone}: container cart fails its readiness probe` }],
     'fail-one-of-two': [
       {
         on: 'Deployment shop/cart',
         message: 'notReady',
-        text: 'runs and is not Ready: container cart does not pass its readiness probe',
+        text: 'is Running but not Ready: container cart fails its readiness probe',
       },
     ],
     'fail-new-revision': [{ on: 'Deployment shop/cart', message: 'notReady' }],
@@ -21,9 +31,9 @@ export default defineContract(check, {
     'fail-both-of-two': [{ on: 'StatefulSet shop/cart', message: 'noneReady' }],
     'fail-static-pods': [{ on: 'Pod kube-system/kube-scheduler-cp', message: 'noneReady' }],
     'fail-one-container-of-two': [
-      { on, message: 'noneReady', text: `${alone}: container cart does not pass its readiness probe` },
+      { on, message: 'noneReady', text: `${alone}: container cart fails its readiness probe` },
     ],
-    'fail-sidecar': [{ on, message: 'noneReady', text: `${alone}: container proxy does not pass its readiness probe` }],
+    'fail-sidecar': [{ on, message: 'noneReady', text: `${alone}: container proxy fails its readiness probe` }],
     'fail-readiness-gate': [
       { on, message: 'noneReady', text: `${alone}: readiness gate target-health.elbv2.k8s.aws/web is False` },
     ],
@@ -31,7 +41,7 @@ export default defineContract(check, {
       { on, message: 'noneReady', text: `${alone}: readiness gate example.com/warm is not set` },
     ],
     'fail-node-lost': [
-      { on, message: 'noneReady', text: `${alone}: its containers are ready, as when its Node stops reporting` },
+      { on, message: 'noneReady', text: `${alone}: its containers are ready, so its Node may be NotReady` },
     ],
     'fail-startup-overdue': [
       { on, message: 'noneReady', text: `${alone}: container cart has not passed its startup probe` },
@@ -48,6 +58,7 @@ export default defineContract(check, {
     'na-pending',
     'na-crash-loop',
     'na-one-container-has-ended',
+    'na-not-scheduled',
   ],
   inconclusive: [
     'inconclusive-young',
@@ -56,5 +67,6 @@ export default defineContract(check, {
     'inconclusive-slow-start',
     'inconclusive-no-condition',
     'inconclusive-no-status-of-container',
+    'inconclusive-one-status-missing',
   ],
 });

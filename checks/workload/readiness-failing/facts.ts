@@ -12,6 +12,7 @@ import {
   isReady,
   later,
   matches,
+  oldestFirst,
   ownerOf,
   type Reader,
   toRef,
@@ -19,7 +20,7 @@ import {
 
 /**
  * Is another Pod of the same workload Ready? During a rollout, the Pods of a Deployment belong to several ReplicaSets.
- * A Pod without an owner has no such Pod. Static Pods of a Node do not belong to one workload.
+ * A Pod without an owner has no replicas. Static Pods of a Node do not belong to one workload.
  */
 export function hasReadySibling(
   pod: Pod,
@@ -36,15 +37,14 @@ export function hasReadySibling(
     .some(other => other.metadata.name !== name && isLive(other) && isReady(other));
 }
 
-/** A container and its status. If the Pod does not report the container, the status is undefined. */
 interface RunningContainer {
   readonly container: Container;
+  /** Undefined: the Pod does not report the container. */
   readonly status: ContainerStatus | undefined;
 }
 
 /**
- * The containers that run side by side in a started Pod: application containers and sidecars. A sidecar is an init
- * container that keeps running.
+ * The containers that run side by side in a started Pod: application containers and sidecars.
  * https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/
  */
 export function runningContainers(pod: Pod): readonly RunningContainer[] {
@@ -72,9 +72,9 @@ export function* linesOfReadiness(
     ({ spec }) =>
       Object.keys(spec?.selector ?? {}).length > 0 && matches({ matchLabels: spec?.selector }, pod.metadata.labels),
   );
-  if (services.length > 0) yield `an endpoint of ${services.map(({ metadata }) => metadata.name).join(', ')}`;
+  if (services.length > 0) yield `selected by Service ${services.map(({ metadata }) => metadata.name).join(', ')}`;
   const failed = read(EventsOf, toRef(pod)).filter(({ reason }) => reason === 'Unhealthy' || reason === 'ProbeError');
-  const last = failed.toSorted((a, b) => Date.parse(eventTime(a) ?? '') - Date.parse(eventTime(b) ?? '')).at(-1);
+  const last = oldestFirst(failed).at(-1);
   if (last) yield `${eventTime(last)} ${excerpt(last.message ?? '')}`;
 }
 
@@ -109,7 +109,7 @@ export function unreadinessOf(pod: Pod, containers: readonly RunningContainer[])
     const { status } = condition(pod, conditionType) ?? {};
     return status === 'True' ? [] : `readiness gate ${conditionType} is ${status ?? 'not set'}`;
   });
-  const problem = closed.join(', ') || 'its containers are ready, as when its Node stops reporting';
+  const problem = closed.join(', ') || 'its containers are ready, so its Node may be NotReady';
   return { problem, since: lost, allowed: 0, affected: [] };
 }
 
@@ -119,7 +119,7 @@ const isStarting = ({ container, status }: RunningContainer): boolean =>
 function describe(running: RunningContainer): string {
   const { name, readinessProbe } = running.container;
   if (isStarting(running)) return `container ${name} has not passed its startup probe`;
-  return readinessProbe ? `container ${name} does not pass its readiness probe` : `container ${name} is not ready`;
+  return readinessProbe ? `container ${name} fails its readiness probe` : `container ${name} is not ready`;
 }
 
 function firstProbed({ container, status }: RunningContainer): string | undefined {
@@ -129,8 +129,8 @@ function firstProbed({ container, status }: RunningContainer): string | undefine
 }
 
 /**
- * Milliseconds that a startup probe may fail before the kubelet ends the container. Until the startup probe has passed,
- * no other probe runs.
+ * Milliseconds that a startup probe may fail before the kubelet kills the container. Until the startup probe has
+ * passed, no other probe runs.
  */
 function startupTime(running: RunningContainer): number {
   if (!isStarting(running)) return 0;

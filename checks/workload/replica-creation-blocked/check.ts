@@ -16,7 +16,7 @@ import { obstacleIn } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'Every workload is allowed to create the Pods that it lacks',
+  title: 'No workload is blocked by FailedCreate or FailedDelete',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#failed-deployment',
@@ -27,7 +27,7 @@ export default defineCheck({
   enriches: [ValidatingWebhookConfiguration, MutatingWebhookConfiguration],
   options: {
     window: {
-      description: 'An older event of a refusal does not say whether another try would succeed',
+      description: 'An older FailedCreate event does not show whether a retry would succeed',
       type: 'string',
       format: 'duration',
       default: '18m',
@@ -35,12 +35,12 @@ export default defineCheck({
   },
   messages: {
     refused: {
-      text: 'has {existing} of {wanted} Pods and may not create another: {problem}: {refusal}',
-      repair: 'Create or allow what the refusal names, or change the Pod template: kubectl edit {object}',
+      text: 'has {existing} of {wanted} Pods, and cannot create more (FailedCreate): {problem}: {refusal}',
+      repair: 'Create or allow what the error names, or change the Pod template: kubectl edit {object}',
     },
     notDeleted: {
-      text: 'has {existing} Pods, wants {wanted}, and cannot delete one: {refusal}',
-      repair: 'Correct the role, the webhook or the policy that refuses the deletion.',
+      text: 'has {existing} Pods instead of {wanted}, and cannot delete a Pod (FailedDelete): {refusal}',
+      repair: 'Correct the RBAC role, admission webhook or admission policy that denies the deletion.',
     },
   },
   causedBy: {
@@ -56,12 +56,12 @@ export default defineCheck({
     const { status, reason, message = '', lastTransitionTime } = failureOf(workload) ?? {};
     if (status === 'True' && reason === 'FailedDelete')
       return report('notDeleted', { existing, wanted, refusal: excerpt(message) }, { since: lastTransitionTime });
-    if (!wantsPods(workload)) return skip('wants no Pods');
+    if (!wantsPods(workload)) return skip('has no desired Pods');
     if (workload.kind === 'DaemonSet' && workload.status?.desiredNumberScheduled === undefined)
       return cannotTell('its status is not written yet');
     const refusal = refusalOf(workload, { list, older, read }, options.window);
-    if (refusal === 'faded') return cannotTell('was refused a Pod, lacks it still, and has not tried again lately');
-    if (!refusal) return isUnseen(workload) ? cannotTell('its controller has not seen the last change') : undefined;
+    if (refusal === 'faded') return cannotTell('still lacks a Pod after FailedCreate, and has not retried recently');
+    if (!refusal) return isUnobserved(workload) ? cannotTell('its observedGeneration is out of date') : undefined;
     const { problem, names, webhook, notCausedBy } = obstacleIn(refusal.message, workload.metadata.namespace);
     report(
       'refused',
@@ -89,8 +89,8 @@ const failureOf = (workload: PodCreator) =>
   workload.kind === 'Deployment' || workload.kind === 'ReplicaSet' ? condition(workload, 'ReplicaFailure') : undefined;
 
 /**
- * Has the controller not seen the last change yet? Then nothing says if the API server refuses Pods of the new
- * template. A Job does not report which change its controller has seen.
+ * Has the controller not observed the last change yet? Then it is unknown if the API server admits Pods of the new
+ * template. A Job has no observedGeneration.
  */
-const isUnseen = ({ kind, metadata, status }: PodCreator): boolean =>
+const isUnobserved = ({ kind, metadata, status }: PodCreator): boolean =>
   kind !== 'Job' && (status?.observedGeneration ?? 0) < (metadata.generation ?? 0);

@@ -1,6 +1,6 @@
 import type { Ref } from 'kubefault/sdk';
 
-/** The reason why the API server refuses a Pod, read from its message. */
+/** The reason why the API server rejects a Pod, read from its message. */
 interface Obstacle {
   /** The reason in plain words. The finding quotes the API server after this text. */
   readonly problem: string;
@@ -26,14 +26,14 @@ const rows: readonly Row[] = [
     'ServiceAccount',
     'access/service-account-missing',
   ],
-  [/exceeded quota: (?<name>[^,\s]+)/, 'a quota is exhausted', 'ResourceQuota', 'capacity/quota-exceeded'],
+  [/exceeded quota: (?<name>[^,\s]+)/, 'a ResourceQuota is exceeded', 'ResourceQuota', 'capacity/quota-exceeded'],
   [
     /failed quota: (?<name>[^:\s]+)/,
-    'a quota demands what its containers do not set',
+    'a ResourceQuota requires requests or limits',
     'ResourceQuota',
     'capacity/quota-exceeded',
   ],
-  [/violates PodSecurity/, 'Pod Security does not admit it', undefined, 'access/pod-security-denied'],
+  [/violates PodSecurity/, 'the Pod violates PodSecurity', undefined, 'access/pod-security-denied'],
   [/no PriorityClass with name (?<name>\S+)/, 'its PriorityClass is missing', 'PriorityClass'],
   [
     /failed calling webhook "(?<webhook>[^"]+)"/,
@@ -41,24 +41,24 @@ const rows: readonly Row[] = [
     undefined,
     'control-plane/admission-webhook-unreachable',
   ],
-  [/admission webhook "(?<webhook>[^"]+)" denied/, 'an admission webhook denies it'],
-  [/ValidatingAdmissionPolicy '(?<name>[^']+)'/, 'an admission policy denies it', 'ValidatingAdmissionPolicy'],
+  [/admission webhook "(?<webhook>[^"]+)" denied/, 'an admission webhook denies the Pod'],
+  [/ValidatingAdmissionPolicy '(?<name>[^']+)'/, 'an admission policy denies the Pod', 'ValidatingAdmissionPolicy'],
   [
     /(?:maximum|minimum) \S+ usage per |\S+ max limit to request ratio per /,
-    'a LimitRange does not allow it',
+    'the Pod violates a LimitRange',
     undefined,
     'capacity/limit-range-violated',
   ],
   [/RuntimeClass "(?<name>[^"]+)" not found/, 'its RuntimeClass is missing', 'RuntimeClass'],
-  [/is being terminated/, 'its namespace is being deleted'],
-  [/is invalid:/, 'the API server does not take the Pod'],
+  [/is being terminated/, 'its namespace is Terminating'],
+  [/is invalid:/, 'the Pod is invalid'],
 ];
 
 const causes = new Set(rows.flatMap(([, , , cause]) => cause ?? []));
 
 const clusterScoped = new Set(['PriorityClass', 'RuntimeClass', 'ValidatingAdmissionPolicy']);
 
-/** Reads from a message why the API server refused a Pod, and which objects the message names. */
+/** Reads from a message why the API server rejected a Pod, and which objects the message names. */
 export function obstacleIn(message: string, namespace: string | undefined): Obstacle {
   for (const [pattern, problem, kind, cause] of rows) {
     const match = pattern.exec(message);
@@ -67,5 +67,5 @@ export function obstacleIn(message: string, namespace: string | undefined): Obst
     const names = kind && name ? [clusterScoped.has(kind) ? { kind, name } : { kind, namespace, name }] : [];
     return { problem, names, webhook, notCausedBy: [...causes].filter(other => other !== cause) };
   }
-  return { problem: 'the API server refuses it', names: [], webhook: undefined, notCausedBy: [] };
+  return { problem: 'the API server rejects the Pod', names: [], webhook: undefined, notCausedBy: [] };
 }

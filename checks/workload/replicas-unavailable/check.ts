@@ -6,7 +6,7 @@ const grace = 300_000;
 
 export default defineCheck({
   version: 1,
-  title: 'Every workload has as many replicas available as it wants',
+  title: 'Every workload has its desired number of replicas available',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/controllers/deployment/',
@@ -16,7 +16,7 @@ export default defineCheck({
   grace: '5m',
   options: {
     minAvailableRatio: {
-      description: 'Share of the wanted replicas that must be available',
+      description: 'Share of the desired replicas that must be available',
       type: 'number',
       minimum: 0,
       maximum: 1,
@@ -25,8 +25,8 @@ export default defineCheck({
   },
   messages: {
     short: 'has {available} of {wanted} replicas available',
-    belowMinimum: { text: 'has {available} of {wanted} replicas available, fewer than its minimum', severity: 'high' },
-    none: { text: 'has no replica available, and wants {wanted}', severity: 'high' },
+    belowMinimum: { text: 'has {available} of {wanted} replicas (MinimumReplicasUnavailable)', severity: 'high' },
+    none: { text: 'has 0 of {wanted} replicas available', severity: 'high' },
   },
   repair: 'kubectl describe {suspect} -n {object.namespace}  # its conditions and events name the problem',
   causedBy: {
@@ -48,7 +48,7 @@ export default defineCheck({
     // Floating point gives slightly more than 7 for 0.07 * 100, which must not be rounded up to 8.
     if (available >= Math.ceil(wanted * options.minAvailableRatio - 1e-9)) {
       if (!((metadata.generation ?? 1) <= (status?.observedGeneration ?? 0)))
-        cannotTell('its controller has not seen the last change');
+        cannotTell('its controller has not observed the latest generation');
       return;
     }
     if (available > 0 && isRollingUpdate(workload, wanted - available, older))
@@ -63,7 +63,7 @@ export default defineCheck({
       ...(pods.length >= wanted && pods.some(isUnready) ? ['control-plane/controller-manager-inactive'] : []),
     ];
     const at = { grace: patience, since: unavailableSince(workload, pods), notCausedBy };
-    // If all Pods are Ready, some are missing. The events of the workload then say why.
+    // If all Pods are Ready, some are missing. The events of the workload then name the cause.
     const { kind, name } = toRef(pods.find(isUnready) ?? workload);
     const data = { wanted, available, suspect: `${kind.toLowerCase()}/${name}` };
     if (available === 0) report('none', data, at);

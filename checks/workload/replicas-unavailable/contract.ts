@@ -13,10 +13,8 @@ export default defineContract(check, {
     'pass-standalone-replica-set',
   ],
   fail: {
-    'fail-none-available': [{ on, message: 'none', text: 'has no replica available, and wants 3' }],
-    'fail-below-minimum': [
-      { on, message: 'belowMinimum', text: 'has 1 of 3 replicas available, fewer than its minimum' },
-    ],
+    'fail-none-available': [{ on, message: 'none', text: 'has 0 of 3 replicas available' }],
+    'fail-below-minimum': [{ on, message: 'belowMinimum', text: 'has 1 of 3 replicas (MinimumReplicasUnavailable)' }],
     'fail-minimum-available': [{ on, message: 'short', text: 'has 2 of 3 replicas available' }],
     'fail-ratio-not-met': [{ on, message: 'belowMinimum' }],
     'fail-crash-loop-ready-a-minute-ago': [{ on, message: 'none' }],
@@ -25,7 +23,18 @@ export default defineContract(check, {
     'fail-no-word-since-deadline': [{ on, message: 'short' }],
     'fail-more-than-max-unavailable': [{ on, message: 'belowMinimum' }],
     'fail-recreate': [{ on, message: 'belowMinimum' }],
-    'fail-rolling-with-none-available': [{ on, message: 'none' }],
+    'fail-rolling-with-none-available': [
+      {
+        on,
+        message: 'none',
+        evidence: [
+          'desired 3, created 3, ready 0, available 0',
+          'Pod shop/web-7f6d8c-a is Pending, Ready False, ImagePullBackOff',
+          'Pod shop/web-7f6d8c-b is Pending, Ready False, ImagePullBackOff',
+          'Pod shop/web-7f6d8c-c is Pending, Ready False, ImagePullBackOff',
+        ],
+      },
+    ],
     'fail-creation-refused': [{ on, message: 'short' }],
     'fail-after-min-ready-seconds': [{ on, message: 'short' }],
     'fail-stateful-set': [{ on: 'StatefulSet shop/db', message: 'short', text: 'has 2 of 3 replicas available' }],
@@ -38,6 +47,14 @@ export default defineContract(check, {
     'fail-not-observed': [{ on, message: 'belowMinimum' }],
     'fail-statefulset-update-crashes': [{ on: 'StatefulSet statefulset-update-crashes/db', message: 'short' }],
     'fail-readiness-path-gone': [{ on: 'Deployment readiness-path-gone/cart', message: 'none' }],
+    'fail-not-rolling': [
+      { on, message: 'short' },
+      { on: 'Deployment shop-2/web', message: 'short' },
+      { on: 'Deployment shop-3/web', message: 'short' },
+      { on: 'Deployment shop-4/web', message: 'short' },
+    ],
+    'fail-second-lost-just-now': [{ on: 'StatefulSet shop/db', message: 'short' }],
+    'fail-no-pod-created': [{ on: 'ReplicaSet shop/web', message: 'none' }],
   },
   notApplicable: [
     'na-scaled-to-zero',
@@ -55,12 +72,14 @@ export default defineContract(check, {
     'inconclusive-min-ready-seconds-after-loss',
     'inconclusive-not-observed',
     'inconclusive-no-status',
+    'inconclusive-within-grace',
+    'inconclusive-pod-without-time',
   ],
   healthyWithout: {
-    'Deployment spec.replicas': 'not set means 1, and one is available',
-    'StatefulSet spec.replicas': 'not set means 1, and one is available',
-    'ReplicaSet spec.replicas': 'not set means 1, and one is available',
-    'ReplicationController spec.replicas': 'not set means 1, and one is available',
+    'Deployment spec.replicas': 'the default is one replica, and one replica is available',
+    'StatefulSet spec.replicas': 'the default is one replica, and one replica is available',
+    'ReplicaSet spec.replicas': 'the default is one replica, and one replica is available',
+    'ReplicationController spec.replicas': 'the default is one replica, and one replica is available',
   },
   options: {
     'pass-ratio-met': { minAvailableRatio: 0.5 },

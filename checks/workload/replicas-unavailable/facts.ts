@@ -17,20 +17,20 @@ import {
 type ReplicaWorkload = Deployment | ReplicaSet | StatefulSet | ReplicationController;
 
 /**
- * Does the controller say that fewer replicas are available than the strategy allows? Only a Deployment reports this.
+ * Does the controller report that fewer replicas are available than the strategy allows? Only a Deployment does.
  * https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#deployment-status
  */
 export const isBelowMinimum = (workload: ReplicaWorkload): boolean =>
   workload.kind === 'Deployment' && condition(workload, 'Available')?.status === 'False';
 
-/** Does the workload lack a Pod because of a crash loop? Pods beyond the wanted number do not count as missing. */
+/** Does the workload lack a Pod because of a crash loop? Pods beyond the desired number do not count as missing. */
 export const isCrashLooping = (
   { spec }: ReplicaWorkload,
   pods: readonly Pod[],
   older: Context<never, never, {}, {}>['older'],
 ): boolean => pods.filter(pod => isInCrashLoop(pod, older)).length > Math.max(0, pods.length - (spec?.replicas ?? 1));
 
-/** Milliseconds that the controller may take to report that a deadline is over. */
+/** Milliseconds that the controller may take to report that a deadline is exceeded. */
 const slack = 60_000;
 
 /**
@@ -59,7 +59,7 @@ export function* linesOfReplicas(
   reader: Pick<Reader<typeof ReplicaSet | typeof Pod>, 'list'>,
 ): Generator<string> {
   const { replicas = 0, readyReplicas = 0, availableReplicas = 0 } = workload.status ?? {};
-  yield `wanted ${workload.spec?.replicas ?? 1}, created ${replicas}, ready ${readyReplicas}, available ${availableReplicas}`;
+  yield `desired ${workload.spec?.replicas ?? 1}, created ${replicas}, ready ${readyReplicas}, available ${availableReplicas}`;
   const failure = workload.kind === 'StatefulSet' ? undefined : condition(workload as ReplicaSet, 'ReplicaFailure');
   if (failure?.status === 'True') yield `${failure.reason}: ${excerpt(failure.message ?? '')}`;
   const missing = livePodsOf(workload, reader).filter(pod => !isReady(pod));
@@ -72,7 +72,7 @@ export function* linesOfReplicas(
 /**
  * Since when replicas have been missing (RFC 3339). Undefined: unknown.
  *
- * Pods beyond the wanted number do not count as missing. If there is one Pod too many, the shortfall begins with the
+ * Pods beyond the desired number do not count as missing. If there is one Pod too many, the shortfall begins with the
  * second Pod that is not Ready. If no replica is available, the shortfall begins with the loss of the last replica.
  */
 export function unavailableSince(workload: ReplicaWorkload, pods: readonly Pod[]): string | undefined {

@@ -14,13 +14,13 @@ export default defineCheck({
   ignores: ['finished', 'being-deleted'],
   documents: [EarlierPod],
   options: {
-    maxRestarts: { description: 'Restarts in the window that are normal', type: 'integer', minimum: 1, default: 5 },
-    window: { description: 'The time for these restarts', type: 'string', format: 'duration', default: '1h' },
+    maxRestarts: { description: 'Restarts allowed within the window', type: 'integer', minimum: 1, default: 5 },
+    window: { description: 'The period for maxRestarts', type: 'string', format: 'duration', default: '1h' },
   },
   messages: {
-    often: 'container {container} has restarted {times} since {from}; up to {allowed} in {window} are normal',
+    often: 'container {container} has restarted {times} since {from}, more often than {allowed} in {window}',
   },
-  repair: 'kubectl logs {object} -c {container} --previous  # says why the container ended',
+  repair: 'kubectl logs {object} -c {container} --previous  # shows why the container terminated',
   causedBy: {
     'workload/oom-killed': 'same-pod',
     'workload/probe-restarts-container': 'same-pod',
@@ -36,12 +36,12 @@ export default defineCheck({
     const { creationTimestamp: created, name, namespace, uid } = pod.metadata;
     if (isInCrashLoop(pod, older)) return skip('is in a crash loop, which workload/crash-loop-back-off reports');
     for (const { name: container = '', restartCount: restarts, lastState, state } of containerStatuses(pod)) {
-      if (restarts === undefined) cannotTell(`the restarts of container ${container} are unknown`);
+      if (restarts === undefined) cannotTell(`the restartCount of container ${container} is not reported`);
       if (restarts === undefined || restarts <= allowed) continue;
       const last = state?.running?.startedAt ?? state?.terminated?.finishedAt ?? lastState?.terminated?.finishedAt;
       if (last && older(last, window)) continue;
 
-      /** Are so many restarts since this time too many for each window? */
+      /** Do these restarts since this time exceed the allowed rate? */
       const isOften = (count: number, from: string): boolean =>
         count > allowed && !older(from, (window * count) / allowed);
       const reportSince = (count: number, from: string): void => {

@@ -10,23 +10,32 @@ export default defineContract(check, {
       {
         on,
         message: 'often',
-        text: 'container cart has restarted 7 times since 2026-01-01T11:00:00Z; up to 5 in 1h are normal',
+        text: 'container cart has restarted 7 times since 2026-01-01T10:37:00Z, more often than 5 in 1h',
       },
     ],
     'fail-young-pod': [
       {
         on,
         message: 'often',
-        text: 'container cart has restarted 6 times since 2026-01-01T11:10:00Z; up to 5 in 1h are normal',
+        text: 'container cart has restarted 6 times since 2026-01-01T11:10:00Z, more often than 5 in 1h',
+        evidence: ['container cart terminated at 2026-01-01T11:49:50Z with exit code 1; an application error'],
       },
     ],
   },
   notApplicable: ['na-finished', 'na-crash-loop'],
-  inconclusive: ['inconclusive-not-recorded', 'inconclusive-recorded-just-now', 'inconclusive-recorded-long-ago'],
+  inconclusive: [
+    'inconclusive-not-recorded',
+    'inconclusive-recorded-just-now',
+    'inconclusive-recorded-long-ago',
+    'inconclusive-no-restart-count',
+    'inconclusive-allowed-in-half-the-window',
+    'inconclusive-below-the-rate',
+    'inconclusive-pod-replaced',
+  ],
   healthyWithout: {
     'Pod status': 'a Pod without a status has started no container',
     'Pod status.(containerStatuses[])': 'a Pod without a status has started no container',
     'Pod status.containerStatuses[].(state.running.startedAt)':
-      'a container that does not say since when it runs counts as in a crash loop, which another check reports',
+      'a container without a start time counts as in a crash loop, which another check reports',
   },
 });

@@ -3,7 +3,7 @@ import { defineCheck, excerpt, isLive, toRef, wantsPods } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'No Pod of a Job keeps running after one of its containers has done its work',
+  title: 'No sidecar keeps a Job running after its main container has Completed',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/#jobs-with-sidecar-containers',
@@ -14,17 +14,17 @@ export default defineCheck({
   messages: {
     // Two containers of a Job can also do different work, and need different times for it.
     blocked: {
-      text: 'does not complete: container {done} has succeeded, and container {running} still runs',
+      text: 'does not complete: container {done} has Completed, but container {running} is still running',
       confidence: 'suspected',
     },
   },
   repair:
-    'Move container {running} to initContainers with restartPolicy: Always, and create the Job again. Or let {done} stop it.',
+    'Move container {running} to initContainers with restartPolicy: Always, and recreate the Job. Or let {done} stop {running}.',
 
   examine(job, { list, report, skip }) {
     if (!wantsPods(job)) return skip('is finished or suspended');
     for (const pod of list(Pod, { namespace: job.metadata.namespace, owner: toRef(job) }).filter(isLive)) {
-      // Sidecars are init containers. The kubelet stops them once all other containers have ended.
+      // Native sidecars are init containers. The kubelet stops them once all other containers have terminated.
       const statuses = pod.status?.containerStatuses ?? [];
       const [done] = statuses
         .flatMap(({ name, state }) => (state?.terminated?.exitCode === 0 ? [{ name, ...state.terminated }] : []))
@@ -38,7 +38,7 @@ export default defineCheck({
 
   *evidence(job, { list }) {
     const { activeDeadlineSeconds: deadline } = job.spec ?? {};
-    yield deadline === undefined ? 'it has no activeDeadlineSeconds' : `it is ended after ${deadline}s`;
+    yield deadline === undefined ? 'activeDeadlineSeconds is not set' : `activeDeadlineSeconds: ${deadline}`;
     for (const { status } of list(Pod, { namespace: job.metadata.namespace, owner: toRef(job) }))
       for (const { name, image, state } of status?.containerStatuses ?? [])
         if (state?.running) yield `container ${name} runs image ${excerpt(image ?? '(unknown)')}`;

@@ -4,13 +4,14 @@ import check from './check.ts';
 const on = 'Job shop/import';
 
 export default defineContract(check, {
-  pass: ['pass-both-run', 'pass-sidecar', 'pass-other-has-failed', 'pass-no-pod'],
+  pass: ['pass-both-run', 'pass-sidecar', 'pass-other-has-failed', 'pass-no-pod', 'pass-pod-terminating'],
   fail: {
     'fail-helper-runs': [
       {
         on,
         message: 'blocked',
-        text: 'does not complete: container import has succeeded, and container proxy still runs',
+        text: 'does not complete: container import has Completed, but container proxy is still running',
+        evidence: ['activeDeadlineSeconds is not set', 'container proxy runs image (unknown)'],
       },
     ],
   },
