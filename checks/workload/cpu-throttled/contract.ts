@@ -14,7 +14,7 @@ export default defineContract(check, {
       },
     ],
   },
-  notApplicable: ['na-no-limit', 'na-not-started', 'na-finished'],
+  notApplicable: ['na-no-limit', 'na-not-started', 'na-finished', 'na-no-node-name'],
   inconclusive: ['inconclusive-no-counters'],
   healthyWithout: {
     'Pod spec.**': 'a container without a limit is not throttled',

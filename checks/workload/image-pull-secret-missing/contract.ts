@@ -40,6 +40,7 @@ export default defineContract(check, {
     'inconclusive-volumes-not-mounted',
     'inconclusive-event-without-names',
     'inconclusive-no-statuses',
+    'inconclusive-no-node-name',
   ],
   healthyWithout: {
     'Event involvedObject': 'the event is then about no Pod',
