@@ -12,9 +12,9 @@ export default defineCheck({
   ignores: ['being-deleted'],
   documents: [NodeSettings],
   messages: {
-    different: 'has a kubelet with cgroup driver {kubelet} and a container runtime with {runtime}',
+    different: 'has a kubelet with cgroup driver {kubelet}, but its container runtime uses {runtime}',
     stopped: {
-      text: 'has a kubelet that does not run, with cgroup driver {kubelet}, and a container runtime with {runtime}',
+      text: 'is NotReady: its kubelet uses cgroup driver {kubelet}, but its container runtime uses {runtime}',
       severity: 'high',
     },
   },
@@ -23,17 +23,17 @@ export default defineCheck({
 
   examine(node, { cannotTell, derive, read, report, skip }) {
     const { containerRuntimeVersion = '', kubeletVersion } = node.status?.nodeInfo ?? {};
-    if (!containerRuntimeVersion) return cannotTell('it does not say its container runtime');
+    if (!containerRuntimeVersion) return cannotTell('does not report its containerRuntimeVersion');
     const [, major] = /^containerd:\/\/v?(\d+)\./.exec(containerRuntimeVersion) ?? [];
-    if (!major) return skip('uses another container runtime than containerd');
+    if (!major) return skip('does not use containerd');
     // https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/configure-cgroup-driver/
     if (Number(major) >= 2 && (minorVersion(kubeletVersion) ?? 0) >= 31)
-      return skip('has a kubelet that asks the runtime for the driver');
+      return skip('has a kubelet that gets its cgroup driver from the container runtime');
     const settings = settingsOfMachine(node, { cannotTell, derive, read, skip });
     if (!settings) return;
     const { kubeletConfig, runtimeCgroups } = settings;
     if (!kubeletConfig || !runtimeCgroups)
-      return cannotTell('its machine does not show the settings of kubelet and runtime');
+      return cannotTell('the cgroup driver of its kubelet or container runtime could not be read');
     const kubelet = /^cgroupDriver:\s*"?(\w+)/m.exec(kubeletConfig)?.[1] ?? 'cgroupfs';
     const runtime = /SystemdCgroup\s*=\s*true/.test(runtimeCgroups) ? 'systemd' : 'cgroupfs';
     if (kubelet !== runtime) report(isUnready(node) ? 'stopped' : 'different', { kubelet, runtime });

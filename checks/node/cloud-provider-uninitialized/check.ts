@@ -13,7 +13,7 @@ const name = 'cloud-controller-manager';
 
 export default defineCheck({
   version: 1,
-  title: 'Every Node was initialised by its cloud provider',
+  title: 'No Node is left uninitialized by its cloud provider',
   severity: 'high',
   profile: 'platform',
   reference:
@@ -23,14 +23,14 @@ export default defineCheck({
   enriches: [Pod, Lease],
   grace: '5m',
   messages: {
-    uninitialized: 'waits to be initialised by a cloud controller manager, and takes no Pods until then',
+    uninitialized: 'is unschedulable until a cloud controller manager removes its uninitialized taint',
     everyWorker: {
       escalates: 'uninitialized',
-      text: 'waits to be initialised by a cloud controller manager, as every worker Node does: no Pod is placed',
+      text: 'is uninitialized, like every worker Node: Pods stay Pending and wait for a cloud controller manager',
       severity: 'critical',
     },
   },
-  repair: 'Install or repair the cloud controller manager: it initialises the Node and removes the taint.',
+  repair: 'Install or repair the cloud controller manager. It initializes the Node and removes the taint.',
   causedBy: { 'control-plane/cloud-controller-manager-missing': 'cluster-wide' },
 
   examine(node, { derive, report }) {
@@ -51,6 +51,6 @@ export default defineCheck({
     const pods = list(Pod);
     yield* pods.filter(({ metadata }) => metadata.name.includes(name)).map(formatReadiness);
     const waiting = pods.filter(pod => isLive(pod) && !pod.spec?.nodeName && untolerated(pod, node).length > 0);
-    yield `${plural(waiting.length, 'Pod')} without a Node do not tolerate its taints`;
+    yield `${plural(waiting.length, 'unscheduled Pod')} without a toleration for its taints`;
   },
 });

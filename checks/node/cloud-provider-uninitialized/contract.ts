@@ -10,11 +10,21 @@ export default defineContract(check, {
       {
         on,
         message: 'uninitialized',
-        text: 'waits to be initialised by a cloud controller manager, and takes no Pods until then',
+        text: 'is unschedulable until a cloud controller manager removes its uninitialized taint',
       },
     ],
     'fail-every-worker': [
-      { on, message: 'everyWorker' },
+      {
+        on,
+        message: 'everyWorker',
+        text: 'is uninitialized, like every worker Node: Pods stay Pending and wait for a cloud controller manager',
+        evidence: [
+          'providerID (none), 1 address',
+          'Lease kube-system/cloud-controller-manager was renewed at 2026-01-01T11:00:00Z',
+          'Pod kube-system/lab-cloud-controller-manager-1 is Pending, Ready unknown',
+          '1 unscheduled Pod without a toleration for its taints',
+        ],
+      },
       { on: 'Node worker-2', message: 'everyWorker' },
     ],
     'fail-single-node': [{ on: 'Node cp-1', message: 'everyWorker' }],
@@ -25,7 +35,7 @@ export default defineContract(check, {
   notApplicable: ['na-being-deleted'],
   inconclusive: ['inconclusive-joined-just-now', 'inconclusive-age-not-known'],
   healthyWithout: {
-    'Node spec.(taints[])': 'a Node without the taint is initialised',
-    'Node spec.taints[].key': 'a taint without a key is another one',
+    'Node spec.(taints[])': 'a Node without the taint is initialized',
+    'Node spec.taints[].key': 'a taint without a key is not the uninitialized taint',
   },
 });

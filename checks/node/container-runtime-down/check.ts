@@ -3,7 +3,7 @@ import { condition, defineCheck, excerpt, runtimeServiceOf } from 'kubefault/sdk
 
 export default defineCheck({
   version: 1,
-  title: 'Every Node that reports its state has a working container runtime',
+  title: 'No Node is NotReady because of its container runtime',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/setup/production-environment/container-runtimes/',
@@ -12,9 +12,9 @@ export default defineCheck({
   grace: '1m',
   since: { condition: 'Ready' },
   messages: {
-    down: 'has a container runtime that does not answer its kubelet: {message}',
+    down: 'is NotReady, because its container runtime does not respond: {message}',
     slow: {
-      text: 'has a container runtime that takes minutes to list its containers: {message}',
+      text: 'is NotReady, because its container runtime takes minutes to list containers: {message}',
       repair:
         'crictl ps -a | wc -l; df -h; top  # on Node {object.name}: look for many dead containers, a full disk or high load',
     },
@@ -28,10 +28,10 @@ export default defineCheck({
 
   examine(node, { cannotTell, report, skip }) {
     const ready = condition(node, 'Ready');
-    if (!ready) return cannotTell('has no condition Ready');
+    if (!ready) return cannotTell('has no Ready condition');
     if (ready.status === 'Unknown') return skip('has stopped posting its status');
     if (ready.status === 'True') return;
-    if (ready.message === undefined) return cannotTell('does not say why it is not Ready');
+    if (ready.message === undefined) return cannotTell('does not report why it is NotReady');
     const data = { message: excerpt(ready.message), runtime: runtimeServiceOf(node) };
     if (/container runtime (is down|status check)|failed to get runtime status/i.test(ready.message))
       report('down', data);

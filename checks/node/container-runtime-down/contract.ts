@@ -10,12 +10,23 @@ export default defineContract(check, {
       {
         on,
         message: 'down',
-        text: 'has a container runtime that does not answer its kubelet: container runtime is down',
+        text: 'is NotReady, because its container runtime does not respond: container runtime is down',
+        evidence: ['runtime containerd://2.1.3'],
       },
     ],
     'fail-down-for-minutes': [{ on, message: 'down' }],
-    'fail-slow': [{ on, message: 'slow' }],
+    'fail-slow': [
+      {
+        on,
+        message: 'slow',
+        text: 'is NotReady, because its container runtime takes minutes to list containers: PLEG is not healthy: pleg was last seen active 5m10.2s ago; threshold is 3m0s',
+      },
+    ],
+    'fail-no-runtime-status': [
+      { on, message: 'down' },
+      { on: 'Node worker-2', message: 'down' },
+    ],
   },
   notApplicable: ['na-unknown', 'na-being-deleted'],
-  inconclusive: ['inconclusive-just-now', 'inconclusive-no-message'],
+  inconclusive: ['inconclusive-just-now', 'inconclusive-no-message', 'inconclusive-no-condition'],
 });

@@ -4,7 +4,7 @@ import { defineCheck, nodePressure } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 3,
-  title: 'No Node is short of disk space or inodes',
+  title: 'No Node has DiskPressure',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/',
@@ -13,7 +13,7 @@ export default defineCheck({
   messages: {
     pressed: 'reports DiskPressure: {message}',
     everywhere: {
-      text: 'reports DiskPressure, as does every Node that takes Pods: {message}',
+      text: 'reports DiskPressure, like every schedulable Node: {message}',
       severity: 'high',
     },
   },

@@ -7,7 +7,20 @@ const elsewhere = 'node/heartbeat-lost reports a Node without a Ready condition'
 export default defineContract(check, {
   pass: ['pass-none', 'pass-other-pressure', 'pass-taint-left-behind'],
   fail: {
-    'fail-one-of-two': [{ on, message: 'pressed', text: 'reports DiskPressure: kubelet has disk pressure' }],
+    'fail-one-of-two': [
+      {
+        on,
+        message: 'pressed',
+        text: 'reports DiskPressure: kubelet has disk pressure',
+        evidence: [
+          '1 Pod evicted from this Node, such as shop/web-1',
+          '2026-01-01T11:30:00Z EvictionThresholdMet: Attempting to reclaim ephemeral-storage',
+          '2026-01-01T11:31:00Z FreeDiskSpaceFailed: Failed to garbage collect required amount of images',
+          '2026-01-01T11:32:00Z ImageGCFailed: failed to get imageFs info',
+          '2026-01-01T11:33:00Z ContainerGCFailed: context deadline exceeded',
+        ],
+      },
+    ],
     'fail-just-now': [{ on, message: 'pressed' }],
     'fail-other-node-ready-just-now': [{ on, message: 'pressed' }],
     'fail-cordoned': [{ on, message: 'pressed' }],
@@ -17,7 +30,7 @@ export default defineContract(check, {
       {
         on,
         message: 'everywhere',
-        text: 'reports DiskPressure, as does every Node that takes Pods: kubelet has disk pressure',
+        text: 'reports DiskPressure, like every schedulable Node: kubelet has disk pressure',
       },
     ],
     'fail-single-node': [{ on, message: 'everywhere' }],

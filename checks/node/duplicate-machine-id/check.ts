@@ -5,7 +5,7 @@ const fields = ['machineID', 'systemUUID'] as const;
 
 export default defineCheck({
   version: 1,
-  title: 'No two Nodes have the id of one machine',
+  title: 'No two Nodes have the same machineID or systemUUID',
   severity: 'low',
   profile: 'platform',
   reference:
@@ -14,7 +14,7 @@ export default defineCheck({
   ignores: ['being-deleted'],
   options: {
     compare: {
-      description: 'Members of status.nodeInfo that must be unique',
+      description: 'Fields of status.nodeInfo that must be unique',
       type: 'array',
       items: { enum: fields },
       default: fields as readonly string[],
@@ -28,10 +28,10 @@ export default defineCheck({
     for (const field of fields.filter(name => options.compare.includes(name))) {
       const value = info[field];
       // If the firmware has no id, it reports only zeros.
-      if (!value || /^[0-]+$/.test(value)) return cannotTell(`it has no ${field}`);
+      if (!value || /^[0-]+$/.test(value)) return cannotTell(`reports no ${field}`);
       const twins = derive(nodesById)(field, value).filter(({ metadata }) => metadata.name !== node.metadata.name);
       if (twins.length > 0 && [node, ...twins].some(({ status }) => !status?.nodeInfo?.bootID))
-        return cannotTell('one of the Nodes that share an id does not say which kernel it runs on');
+        return cannotTell('a Node with a duplicate id does not report its bootID');
       // Nodes with the same bootID share a kernel, so they are containers on one machine.
       const others = twins.filter(twin => twin.status?.nodeInfo?.bootID !== bootID);
       if (others.length === 0) continue;

@@ -2,7 +2,7 @@ import { defineContract } from 'kubefault/testing';
 import check from './check.ts';
 
 export default defineContract(check, {
-  pass: ['pass-unique', 'pass-alone', 'pass-nodes-of-kind'],
+  pass: ['pass-unique', 'pass-alone', 'pass-nodes-of-kind', 'pass-only-machine-id-compared'],
   fail: {
     'fail-cloned': [
       { on: 'Node worker-1', message: 'shared', text: 'has the same machineID as worker-2: 6f1d' },
@@ -23,4 +23,5 @@ export default defineContract(check, {
   },
   notApplicable: ['na-being-deleted'],
   inconclusive: ['inconclusive-no-id', 'inconclusive-zeros', 'inconclusive-kernel-unknown'],
+  options: { 'pass-only-machine-id-compared': { compare: ['machineID'] } },
 });

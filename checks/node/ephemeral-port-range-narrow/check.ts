@@ -4,7 +4,7 @@ import { defineCheck, settingsOfMachine } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every Node has enough ports for outgoing connections',
+  title: 'Every Node has enough ephemeral ports for outgoing connections',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/sysctl-cluster/',
@@ -12,9 +12,9 @@ export default defineCheck({
   ignores: ['being-deleted'],
   documents: [NodeSettings],
   options: {
-    minPorts: { description: 'The least number of ports', type: 'integer', minimum: 1, default: 8192 },
+    minPorts: { description: 'Minimum number of ephemeral ports', type: 'integer', minimum: 1, default: 8192 },
     maxUsedPercent: {
-      description: 'How many of them may be in use, in percent',
+      description: 'How many ephemeral ports may be in use, in percent',
       type: 'integer',
       minimum: 1,
       maximum: 100,
@@ -22,11 +22,11 @@ export default defineCheck({
     },
   },
   messages: {
-    narrow: 'has only {count} ports for outgoing connections: {range}',
+    narrow: 'has only {count} ephemeral ports: net.ipv4.ip_local_port_range is {range}',
     used: {
-      text: 'uses {used} of its {count} ports for outgoing connections',
+      text: 'uses {used} of its {count} ephemeral ports',
       severity: 'high',
-      repair: 'ss -tan  # on Node {object.name}: shows which program opens so many connections. Let it reuse them',
+      repair: 'ss -tan  # on Node {object.name}: find the program with most connections, and let it reuse them',
     },
   },
   repair:
@@ -37,11 +37,11 @@ export default defineCheck({
     if (!settings) return;
     const { ports = '', reservedPorts = '', sockets = '' } = settings;
     const [first = Number.NaN, last = Number.NaN] = ports.split(/\s+/).map(Number);
-    if (Number.isNaN(first + last)) return cannotTell('its machine does not show net.ipv4.ip_local_port_range');
+    if (Number.isNaN(first + last)) return cannotTell('net.ipv4.ip_local_port_range could not be read');
     const count = last - first + 1 - countReserved(reservedPorts, first, last);
     if (count < options.minPorts) report('narrow', { count, range: `${first} to ${last}` });
-    const [, inUse = 0, waiting = 0] = /^TCP: inuse (\d+) .*\btw (\d+)/m.exec(sockets)?.map(Number) ?? [];
-    const used = inUse + waiting;
+    const [, inUse = 0, timeWait = 0] = /^TCP: inuse (\d+) .*\btw (\d+)/m.exec(sockets)?.map(Number) ?? [];
+    const used = inUse + timeWait;
     if (used >= (count * options.maxUsedPercent) / 100) report('used', { used, count });
   },
 });
@@ -50,7 +50,6 @@ export default defineCheck({
 const countReserved = (list: string, first: number, last: number): number =>
   list
     .split(',')
-    .filter(Boolean)
     .map(part => {
       const [from = 0, to = from] = part.split('-').map(Number);
       return Math.max(0, Math.min(to, last) - Math.max(from, first) + 1);

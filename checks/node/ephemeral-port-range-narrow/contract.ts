@@ -6,9 +6,11 @@ const on = 'Node cp-1';
 export default defineContract(check, {
   pass: ['pass-wide', 'pass-reserved'],
   fail: {
-    'fail-narrow': [{ on, message: 'narrow' }],
+    'fail-narrow': [
+      { on, message: 'narrow', text: 'has only 8191 ephemeral ports: net.ipv4.ip_local_port_range is 32768 to 40958' },
+    ],
     'fail-reserved': [{ on, message: 'narrow' }],
-    'fail-used': [{ on, message: 'used' }],
+    'fail-used': [{ on, message: 'used', text: 'uses 8000 of its 10000 ephemeral ports' }],
   },
   notApplicable: ['na-no-machine'],
   inconclusive: ['inconclusive-no-machine', 'inconclusive-not-recorded', 'inconclusive-no-value'],

@@ -3,7 +3,7 @@ import { defineCheck, excerpt, isReady, plural, toRef } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every Node that the configuration expects is there',
+  title: 'Every expected Node exists',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/architecture/nodes/#management',
@@ -11,13 +11,13 @@ export default defineCheck({
   reads: [Node],
   options: {
     expectedNodes: {
-      description: 'Names of Nodes that have to exist',
+      description: 'Names of Nodes that must exist',
       type: 'array',
       items: { type: 'string', minLength: 1 },
       default: [] as readonly string[],
     },
     minReady: {
-      description: 'How many Nodes have to be Ready, by label: { "node.kubernetes.io/pool=web": 3, "": 5 }',
+      description: 'How many Nodes must be Ready, by label: { "node.kubernetes.io/pool=web": 3, "": 5 }',
       type: 'object',
       additionalProperties: { type: 'integer', minimum: 0 },
       default: {} as Readonly<Record<string, number>>,
@@ -25,13 +25,13 @@ export default defineCheck({
   },
   messages: {
     missing: {
-      text: 'is expected and does not exist',
-      repair: 'Start the machine and its kubelet. If it has to join again: kubeadm token create --print-join-command',
+      text: 'is expected, but does not exist',
+      repair: 'Start the machine and its kubelet. To join the Node again: kubeadm token create --print-join-command',
     },
-    tooFew: 'has {ready} with the label {label}, and expects {wanted}',
-    tooFewInAll: 'has {ready}, and expects {wanted}',
+    tooFew: 'has {ready} with the label {label}, but expects {wanted}',
+    tooFewInAll: 'has {ready}, but expects {wanted}',
   },
-  repair: 'kubectl get nodes  # then start the missing machines, or ask the autoscaler why it does not add any',
+  repair: 'kubectl get nodes  # then start the missing machines, or find out why the autoscaler adds no Nodes',
   causedBy: {
     'node/heartbeat-lost': 'related',
     'node/not-ready': 'related',
@@ -46,13 +46,13 @@ export default defineCheck({
       if (!names.has(name)) report('missing', {}, { on: { kind: 'Node', name } });
     for (const [label, wanted] of Object.entries(minReady)) {
       const [key = '', value] = label.split('=');
-      const ofLabel = nodes.filter(({ metadata: { labels = {} } }) => {
+      const matching = nodes.filter(({ metadata: { labels = {} } }) => {
         if (value !== undefined) return labels[key] === value;
         return key === '' || Object.hasOwn(labels, key);
       });
-      const number = ofLabel.filter(isReady).length;
+      const number = matching.filter(isReady).length;
       if (number >= wanted) continue;
-      const related = ofLabel.filter(node => !isReady(node)).map(toRef);
+      const related = matching.filter(node => !isReady(node)).map(toRef);
       const ready = plural(number, 'Ready Node');
       if (label === '') report('tooFewInAll', { ready, wanted }, { related });
       else report('tooFew', { ready, wanted, label: excerpt(label) }, { key: label, related });

@@ -6,9 +6,10 @@ const on = 'Cluster cluster';
 export default defineContract(check, {
   pass: ['pass-all-there', 'pass-enough'],
   fail: {
-    'fail-name-missing': [{ on: 'Node worker-2', message: 'missing', text: 'is expected and does not exist' }],
-    'fail-too-few': [{ on, message: 'tooFewInAll', text: 'has 1 Ready Node, and expects 2' }],
-    'fail-pool-too-small': [{ on, message: 'tooFew', text: 'has 1 Ready Node with the label pool=web, and expects 2' }],
+    'fail-name-missing': [{ on: 'Node worker-2', message: 'missing', text: 'is expected, but does not exist' }],
+    'fail-too-few': [{ on, message: 'tooFewInAll', text: 'has 1 Ready Node, but expects 2' }],
+    'fail-pool-too-small': [{ on, message: 'tooFew', text: 'has 1 Ready Node with the label pool=web, but expects 2' }],
+    'fail-too-few-with-label': [{ on, message: 'tooFew' }],
   },
   notApplicable: ['na-nothing-expected'],
   options: {
@@ -17,5 +18,6 @@ export default defineContract(check, {
     'fail-name-missing': { expectedNodes: ['worker-1', 'worker-2'] },
     'fail-too-few': { minReady: { '': 2 } },
     'fail-pool-too-small': { minReady: { 'pool=web': 2 } },
+    'fail-too-few-with-label': { minReady: { pool: 2 } },
   },
 });

@@ -12,20 +12,20 @@ export default defineCheck({
   ignores: ['being-deleted'],
   documents: [KubeletStatsSummary],
   options: {
-    minFreeRatio: { description: 'Free share of the bytes', type: 'number', minimum: 0, maximum: 1, default: 0.15 },
-    minInodesRatio: { description: 'Free share of the inodes', type: 'number', minimum: 0, maximum: 1, default: 0.1 },
+    minFreeRatio: { description: 'Minimum free space ratio', type: 'number', minimum: 0, maximum: 1, default: 0.15 },
+    minInodesRatio: { description: 'Minimum free inode ratio', type: 'number', minimum: 0, maximum: 1, default: 0.1 },
   },
   messages: {
-    bytes: 'has a nearly full filesystem, {filesystem}: {free} of {capacity} are free',
-    inodes: 'has a filesystem with few free inodes, {filesystem}: {free} of {capacity} are free',
+    bytes: 'is low on disk space: the filesystem {filesystem} has {free} of {capacity} free',
+    inodes: 'is low on inodes: the filesystem {filesystem} has {free} of {capacity} free',
   },
   repair: 'crictl rmi --prune; journalctl --vacuum-size=500M  # on the Node: removes unused images and old logs',
 
   examine(node, { cannotTell, options, read, report, skip }) {
-    if (isUnready(node)) return skip('is not Ready');
+    if (isUnready(node)) return skip('is NotReady');
     const { fs, runtime = {} } = read(KubeletStatsSummary, { node: node.metadata.name }).node ?? {};
     if (!fs?.capacityBytes || fs.availableBytes === undefined)
-      cannotTell('its kubelet reports no size of its filesystem');
+      cannotTell('its kubelet does not report the size of its filesystem');
     const filesystems = { 'of the kubelet': fs, 'of images': runtime.imageFs, 'of containers': runtime.containerFs };
     const known = new Set<string>();
     for (const [filesystem, found] of Object.entries(filesystems)) {

@@ -3,7 +3,7 @@ import { condition, defineCheck, hasReadyWorker } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every Node reports to the control plane',
+  title: 'Every Node sends heartbeats to the control plane',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/architecture/nodes/#node-heartbeats',
@@ -11,11 +11,11 @@ export default defineCheck({
   ignores: ['being-deleted'],
   since: { condition: 'Ready' },
   messages: {
-    silent: 'has not reported since {heartbeat} (Ready is Unknown)',
+    silent: 'is NotReady (Ready=Unknown): kubelet stopped posting node status after {heartbeat}',
     neverReported: 'has no Ready condition: its kubelet has never posted its status',
     lastWorkerSilent: {
       escalates: 'silent',
-      text: 'has not reported since {heartbeat} (Ready is Unknown), and no worker is Ready',
+      text: 'is NotReady (Ready=Unknown): kubelet stopped posting node status after {heartbeat}. No worker is Ready',
       severity: 'critical',
     },
   },

@@ -8,13 +8,25 @@ export default defineContract(check, {
       {
         on: 'Node worker-1',
         message: 'silent',
-        text: 'has not reported since 2026-01-01T11:48:00Z (Ready is Unknown)',
+        text: 'is NotReady (Ready=Unknown): kubelet stopped posting node status after 2026-01-01T11:48:00Z',
       },
     ],
-    'fail-only-worker': [{ on: 'Node worker-1', message: 'lastWorkerSilent' }],
+    'fail-only-worker': [
+      {
+        on: 'Node worker-1',
+        message: 'lastWorkerSilent',
+        text: 'is NotReady (Ready=Unknown): kubelet stopped posting node status after 2026-01-01T11:48:00Z. No worker is Ready',
+      },
+    ],
     'fail-single-node': [{ on: 'Node control-plane-1', message: 'lastWorkerSilent' }],
     'fail-control-plane-node': [{ on: 'Node control-plane-1', message: 'silent' }],
-    'fail-never-reported': [{ on: 'Node worker-1', message: 'neverReported' }],
+    'fail-never-reported': [
+      {
+        on: 'Node worker-1',
+        message: 'neverReported',
+        text: 'has no Ready condition: its kubelet has never posted its status',
+      },
+    ],
     'fail-kubelet-wrong-port': [{ on: 'Node kind-worker2', message: 'silent' }],
   },
   notApplicable: ['na-being-deleted'],

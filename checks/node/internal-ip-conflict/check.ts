@@ -4,7 +4,7 @@ import { flannelAddressOf, internalAddressesOf, nodesByAddress } from './facts.t
 
 export default defineCheck({
   version: 1,
-  title: 'Every Node has an internal address of its own',
+  title: 'Every Node has a unique InternalIP',
   severity: 'high',
   profile: 'platform',
   reference:
@@ -13,16 +13,16 @@ export default defineCheck({
   ignores: ['being-deleted'],
   messages: {
     shared: {
-      text: 'has the internal address {address}, and so has {others}',
+      text: 'has the same InternalIP {address} as {others}',
       repair: 'Set --node-ip=ADDRESS for the kubelet on Node {object.name}, then restart the kubelet.',
     },
     none: {
-      text: 'has no internal address, only {addresses}, so kubectl logs and exec can fail there',
+      text: 'has no InternalIP, only {addresses}, so kubectl logs and kubectl exec can fail',
       severity: 'medium',
       repair: 'Set --node-ip=ADDRESS for the kubelet on Node {object.name}, then restart the kubelet.',
     },
     sharedInFlannel: {
-      text: 'is reached by flannel at {address}, and so is {others}',
+      text: 'has the same flannel public-ip {address} as {others}',
       repair:
         'kubectl edit daemonset kube-flannel-ds -n kube-flannel  # add --iface=INTERFACE to the arguments of flannel',
     },
@@ -34,7 +34,7 @@ export default defineCheck({
     const addresses = internalAddressesOf(node);
     if (addresses.length === 0) {
       const known = (node.status?.addresses ?? []).map(({ type, address }) => `${type} ${address}`);
-      return known.length > 0 ? report('none', { addresses: known.join(', ') }) : cannotTell('has no address');
+      return known.length > 0 ? report('none', { addresses: known.join(', ') }) : cannotTell('reports no address');
     }
     const { internal, flannel } = derive(nodesByAddress);
     const othersAt = (nodes: readonly Node[] = []): readonly Node[] =>
@@ -45,9 +45,9 @@ export default defineCheck({
       if (others.length > 0) report('shared', { address, others: names }, { key: address, related: others.map(toRef) });
     }
     const address = flannelAddressOf(node);
-    const others = address === undefined || addresses.includes(address) ? [] : othersAt(flannel.get(address));
+    if (address === undefined || addresses.includes(address)) return;
+    const others = othersAt(flannel.get(address));
     const names = others.map(({ metadata }) => metadata.name).join(', ');
-    if (address !== undefined && others.length > 0)
-      report('sharedInFlannel', { address, others: names }, { related: others.map(toRef) });
+    if (others.length > 0) report('sharedInFlannel', { address, others: names }, { related: others.map(toRef) });
   },
 });

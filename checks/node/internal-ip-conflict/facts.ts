@@ -5,8 +5,8 @@ export const internalAddressesOf = ({ status }: Node): readonly string[] =>
   (status?.addresses ?? []).flatMap(({ type, address }) => (type === 'InternalIP' && address ? [address] : []));
 
 /**
- * The address at which flannel reaches the Node. Only the backend vxlan counts. With WireGuard, Nodes behind one router
- * can share an address.
+ * The IP address at which flannel reaches the Node. Only the vxlan backend counts. With WireGuard, Nodes behind one
+ * router can share an IP address.
  * https://github.com/flannel-io/flannel/blob/master/Documentation/kubernetes.md#annotations
  */
 export function flannelAddressOf({ metadata: { annotations = {} } }: Node): string | undefined {
@@ -16,7 +16,7 @@ export function flannelAddressOf({ metadata: { annotations = {} } }: Node): stri
 
 /**
  * A fact for `derive`: the Nodes by their addresses. A Node that has stopped reporting is left out, because clouds give
- * its address to the next machine.
+ * its IP address to the next machine.
  */
 export function nodesByAddress({ list }: Reader<typeof Node>): {
   readonly internal: ReadonlyMap<string, readonly Node[]>;
@@ -25,8 +25,8 @@ export function nodesByAddress({ list }: Reader<typeof Node>): {
   const nodes = list(Node).filter(
     node => !isBeingDeleted(node) && !isVirtualNode(node) && condition(node, 'Ready')?.status !== 'Unknown',
   );
-  const places = nodes.flatMap(node => internalAddressesOf(node).map(address => ({ address, node })));
-  const byAddress = [...groupBy(places, ({ address }) => address)];
+  const pairs = nodes.flatMap(node => internalAddressesOf(node).map(address => ({ address, node })));
+  const byAddress = [...groupBy(pairs, ({ address }) => address)];
   return {
     internal: new Map(byAddress.map(([address, found]) => [address, found.map(({ node }) => node)])),
     flannel: groupBy(nodes, node => flannelAddressOf(node) ?? ''),

@@ -29,11 +29,11 @@ export default defineCheck({
   messages: {
     refused: 'has a kubelet that cannot start with its configuration: {line}',
     ignored: {
-      text: 'has a kubelet that ignores a part of its configuration: {line}',
+      text: 'has a kubelet that ignores part of its configuration: {line}',
       severity: 'medium',
     },
     removedFlag: {
-      text: 'gives its kubelet the flag --{flag}, which kubelets do not have since v1.{since}',
+      text: 'starts its kubelet with the flag --{flag}, which was removed in v1.{since}',
       severity: 'medium',
       repair: 'Remove --{flag} from /var/lib/kubelet/kubeadm-flags.env or /etc/default/kubelet on Node {object.name}.',
     },
@@ -52,7 +52,7 @@ export default defineCheck({
     if (fatal && isUnready(node)) report('refused', { line: excerpt(fatal) });
     else if (lenient) report('ignored', { line: excerpt(lenient) });
     const version = minorVersion(targetVersion) ?? minorVersion(kubeletVersion?.replace('Kubernetes ', ''));
-    if (version === undefined) return cannotTell('its machine does not show the version of the kubelet');
+    if (version === undefined) return cannotTell('the version of its kubelet could not be read');
     // The flags are the values of environment variables: `KUBELET_KUBEADM_ARGS="--flag=value"`.
     const flags = parseFlags(kubeletFlags.split(/=(?=["']?--)/)).map(({ name }) => name);
     for (const [flag, since] of removed)

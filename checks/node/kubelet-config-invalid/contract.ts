@@ -4,16 +4,54 @@ import check from './check.ts';
 const on = 'Node cp-1';
 
 export default defineContract(check, {
-  pass: ['pass-clean', 'pass-other-flag'],
+  pass: ['pass-clean', 'pass-other-flag', 'pass-flags-not-yet-removed'],
   fail: {
-    'fail-refused': [{ on, message: 'refused' }],
-    'fail-ignored': [{ on, message: 'ignored' }],
-    'fail-removed-flag': [{ on, message: 'removedFlag' }],
+    'fail-refused': [
+      {
+        on,
+        message: 'refused',
+        text: 'has a kubelet that cannot start with its configuration: E0101 run.go:72] "command failed" err="failed to load kubelet config file, path: /var/lib/kubelet/config.yaml, error: yaml: line 3"',
+      },
+    ],
+    'fail-ignored': [
+      {
+        on,
+        message: 'ignored',
+        text: 'has a kubelet that ignores part of its configuration: W0101 Using lenient decoding as strict decoding failed err="strict decoding error: unknown field \\"resolvconf\\""',
+      },
+    ],
+    'fail-removed-flag': [
+      {
+        on,
+        message: 'removedFlag',
+        text: 'starts its kubelet with the flag --network-plugin, which was removed in v1.24',
+      },
+    ],
+    'fail-flags-just-removed': [
+      { on: 'Node worker-24', message: 'removedFlag' },
+      { on: 'Node worker-24', message: 'removedFlag' },
+      { on: 'Node worker-24', message: 'removedFlag' },
+      { on: 'Node worker-24', message: 'removedFlag' },
+      { on: 'Node worker-27', message: 'removedFlag' },
+      { on: 'Node worker-27', message: 'removedFlag' },
+      { on: 'Node worker-31', message: 'removedFlag' },
+      { on: 'Node worker-31', message: 'removedFlag' },
+      { on: 'Node worker-31', message: 'removedFlag' },
+      { on: 'Node worker-34', message: 'removedFlag' },
+    ],
+    'fail-removed-in-target-version': [{ on, message: 'removedFlag' }],
+    'fail-other-errors': [
+      { on: 'Node worker-1', message: 'refused' },
+      { on: 'Node worker-2', message: 'refused' },
+      { on: 'Node worker-3', message: 'refused' },
+      { on: 'Node worker-4', message: 'refused' },
+    ],
   },
   notApplicable: ['na-no-machine'],
   inconclusive: ['inconclusive-no-machine', 'inconclusive-not-recorded', 'inconclusive-no-version'],
+  settings: { 'fail-removed-in-target-version': { targetVersion: 'v1.35.0' } },
   healthyWithout: {
-    'Document json.(kubeletErrors)': 'a kubelet without an error reads its configuration',
+    'Document json.(kubeletErrors)': 'a kubelet that logs no error has loaded its configuration',
     'Document json.(kubeletFlags)': 'a kubelet without flags has no removed flag',
     'Node status.(conditions[].type)': 'a Node without the condition counts as Ready',
     'Node status.(conditions[].status)': 'a Node without the condition counts as Ready',

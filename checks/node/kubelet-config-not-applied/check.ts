@@ -4,7 +4,7 @@ import { defineCheck, settingsOfMachine } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every kubelet has started again after its last change',
+  title: 'Every kubelet was restarted after its last change',
   severity: 'low',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/',
@@ -12,12 +12,12 @@ export default defineCheck({
   ignores: ['being-deleted'],
   documents: [NodeSettings],
   messages: {
-    configChanged: 'has a kubelet that started before its configuration changed at {changed}',
+    configChanged: 'has a kubelet that was not restarted after its configuration changed at {changed}',
     versionChanged: {
       text: 'runs kubelet {running}, although {installed} is installed',
       severity: 'medium',
     },
-    unitChanged: 'has a changed unit of the kubelet, which systemd has not loaded yet',
+    unitChanged: 'has a changed kubelet.service that systemd has not reloaded (NeedDaemonReload)',
   },
   repair: 'systemctl daemon-reload && systemctl restart kubelet  # on Node {object.name}',
 
@@ -31,7 +31,7 @@ export default defineCheck({
     );
     const changed = Number(kubeletConfigChanged) * 1000;
     if (Number.isNaN(started) || Number.isNaN(changed))
-      return cannotTell('its machine does not show when the kubelet started');
+      return cannotTell('the start time of its kubelet or the time of its configuration file could not be read');
     if (changed > started) report('configChanged', { changed: new Date(changed).toISOString() });
     if (unit.includes('NeedDaemonReload=yes')) report('unitChanged', {});
     const [running, installed] = [

@@ -6,12 +6,29 @@ const on = 'Node cp-1';
 export default defineContract(check, {
   pass: ['pass-restarted'],
   fail: {
-    'fail-config': [{ on, message: 'configChanged' }],
-    'fail-version': [{ on, message: 'versionChanged' }],
-    'fail-unit': [{ on, message: 'unitChanged' }],
+    'fail-config': [
+      {
+        on,
+        message: 'configChanged',
+        text: 'has a kubelet that was not restarted after its configuration changed at 2026-01-01T10:00:01.000Z',
+      },
+    ],
+    'fail-version': [{ on, message: 'versionChanged', text: 'runs kubelet v1.34.3, although v1.34.4 is installed' }],
+    'fail-unit': [
+      {
+        on,
+        message: 'unitChanged',
+        text: 'has a changed kubelet.service that systemd has not reloaded (NeedDaemonReload)',
+      },
+    ],
   },
   notApplicable: ['na-no-machine'],
-  inconclusive: ['inconclusive-no-machine', 'inconclusive-not-recorded', 'inconclusive-no-time'],
+  inconclusive: [
+    'inconclusive-no-machine',
+    'inconclusive-not-recorded',
+    'inconclusive-no-time',
+    'inconclusive-no-config-file',
+  ],
   healthyWithout: {
     'Document json.(kubeletVersion)': 'without an installed version, there is nothing to compare',
     'Node status.nodeInfo.(kubeletVersion)': 'without a running version, there is nothing to compare',

@@ -4,7 +4,7 @@ import { defineCheck, settingsOfMachine } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every kubelet is told the address of the API server',
+  title: 'Every kubelet has the address of the API server in its kubeconfig',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/setup/best-practices/certificates/#configure-certificates-for-user-accounts',
@@ -15,25 +15,25 @@ export default defineCheck({
   keeps: ['ConfigMap kube-public/cluster-info data.kubeconfig'],
   options: {
     localServers: {
-      description: 'Hosts of proxies on the Node, which lead to the API server',
+      description: 'Hosts of proxies on the Node that forward to the API server',
       type: 'array',
       items: { type: 'string' },
       default: ['127.0.0.1', 'localhost'],
     },
   },
   messages: {
-    unknown: 'gives its kubelet the API server {server}, and the API server is at {known}',
+    unknown: 'has server {server} in the kubeconfig of its kubelet, but the API server is at {known}',
   },
-  repair: 'Correct server in /etc/kubernetes/kubelet.conf on Node {object.name}, then: systemctl restart kubelet',
+  repair: 'Correct the server in /etc/kubernetes/kubelet.conf on Node {object.name}, then: systemctl restart kubelet',
 
   examine(node, { cannotTell, derive, get, list, options, read, report, skip }) {
     const info = get(ConfigMap, { namespace: 'kube-public', name: 'cluster-info' })?.data?.['kubeconfig'];
     const [, published] = /^\s*server:\s*"?(https?:\/\/[^\s"]+)/m.exec(info ?? '') ?? [];
-    if (!published) return skip('is in a cluster that publishes no address of its API server');
+    if (!published) return skip('ConfigMap kube-public/cluster-info has no address of the API server');
     const settings = settingsOfMachine(node, { cannotTell, derive, read, skip });
     if (!settings) return;
     const server = settings.kubeletServer?.replaceAll('"', '');
-    if (!server || !URL.canParse(server)) return cannotTell('its machine does not show the API server of the kubelet');
+    if (!server || !URL.canParse(server)) return cannotTell('the server in its kubelet.conf could not be read');
     const slices = list(EndpointSlice, {
       namespace: 'default',
       labels: { matchLabels: { 'kubernetes.io/service-name': 'kubernetes' } },
@@ -43,13 +43,13 @@ export default defineCheck({
     );
     const localServers: readonly string[] = options.localServers;
     const { hostname } = new URL(server);
-    if (localServers.includes(hostname)) return skip('has a proxy of its own to the API server');
+    if (localServers.includes(hostname)) return skip('reaches the API server through a local proxy');
     const known = [hostOf(published), ...endpoints];
     if (!known.includes(hostOf(server))) report('unknown', { server, known: known.join(' or ') });
   },
 });
 
-/** The host and port of a URL. The port is always there. */
+/** The host and port of a URL, even if the port is the default. */
 const hostOf = (text: string): string => {
   const { hostname, port, protocol } = new URL(text);
   return `${hostname}:${port || (protocol === 'http:' ? 80 : 443)}`;

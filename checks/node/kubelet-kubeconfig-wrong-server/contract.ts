@@ -6,11 +6,18 @@ const on = 'Node cp-1';
 export default defineContract(check, {
   pass: ['pass-published', 'pass-endpoint'],
   fail: {
-    'fail-port': [{ on, message: 'unknown' }],
+    'fail-port': [
+      {
+        on,
+        message: 'unknown',
+        text: 'has server https://10.0.0.1:6553 in the kubeconfig of its kubelet, but the API server is at api.example:6443 or 10.0.0.1:6443',
+      },
+    ],
+    'fail-http': [{ on, message: 'unknown' }],
   },
   notApplicable: ['na-local-proxy', 'na-not-published', 'na-no-machine'],
   inconclusive: ['inconclusive-no-machine', 'inconclusive-not-recorded', 'inconclusive-no-server'],
   healthyWithout: {
-    'ConfigMap (data.kubeconfig)': 'a cluster can publish no address',
+    'ConfigMap (data.kubeconfig)': 'a cluster need not publish its address',
   },
 });

@@ -1,5 +1,5 @@
 import { Lease, Node } from 'kubefault/resources';
-import { condition, defineCheck, isVirtualNode } from 'kubefault/sdk';
+import { condition, defineCheck, isUnready, isVirtualNode } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -13,16 +13,16 @@ export default defineCheck({
   grace: '1m',
   options: {
     maxAge: {
-      description: 'Age of renewTime at which a Lease is stale; kubelets renew every 10s and a Lease lasts 40s',
+      description: 'Age of renewTime at which a Lease is stale. Kubelets renew every 10s, and a Lease lasts 40s',
       type: 'string',
       format: 'duration',
       default: '40s',
     },
   },
   messages: {
-    stale: 'is Ready, and its Lease was last renewed at {renewed}',
-    missing: 'is Ready and has no Lease in kube-node-lease',
-    neverRenewed: 'is Ready, and its Lease has no renewTime',
+    stale: 'is Ready, but its Lease was last renewed at {renewed}',
+    missing: 'is Ready, but has no Lease in kube-node-lease',
+    neverRenewed: 'is Ready, but its Lease has no renewTime',
   },
   repair: 'systemctl restart kubelet  # on Node {object.name}',
   causedBy: {
@@ -33,15 +33,14 @@ export default defineCheck({
 
   examine(node, { get, list, older, options, report, skip }) {
     const { name, creationTimestamp: since } = node.metadata;
-    const { status: ready, lastHeartbeatTime: heartbeat } = condition(node, 'Ready') ?? {};
-    if (ready === 'False' || ready === 'Unknown') return skip('is not Ready');
+    const heartbeat = condition(node, 'Ready')?.lastHeartbeatTime;
+    if (isUnready(node)) return skip('is NotReady');
     const lease = get(Lease, { namespace: 'kube-node-lease', name });
     if (!lease && isVirtualNode(node)) return skip('is a virtual Node without a Lease');
     // A virtual cluster shows the Nodes of its host cluster. Their kubelets renew their Leases in the host cluster.
-    const isShown =
+    const isOfHost =
       !lease && heartbeat && !older(heartbeat, '6m') && list(Lease, { namespace: 'kube-node-lease' }).length === 0;
-    if (isShown)
-      return skip('reports, and no Node of this cluster has a Lease: its kubelet belongs to another cluster');
+    if (isOfHost) return skip('posts its status, but no Node has a Lease: its kubelet belongs to another cluster');
     if (!lease) return report('missing', {}, { since });
     const renewed = lease.spec?.renewTime;
     const on = { related: [{ kind: 'Lease', namespace: 'kube-node-lease', name }] };

@@ -8,13 +8,18 @@ export default defineContract(check, {
       {
         on: 'Node worker-1',
         message: 'stale',
-        text: 'is Ready, and its Lease was last renewed at 2026-01-01T11:50:00.000000Z',
+        text: 'is Ready, but its Lease was last renewed at 2026-01-01T11:58:59.000000Z',
       },
     ],
-    'fail-node-alone': [{ on: 'Node worker-1', message: 'missing' }],
+    'fail-node-alone': [
+      { on: 'Node worker-1', message: 'missing', text: 'is Ready, but has no Lease in kube-node-lease' },
+    ],
     'fail-lease-in-other-namespace': [{ on: 'Node worker-1', message: 'missing' }],
-    'fail-no-renew-time': [{ on: 'Node worker-1', message: 'neverRenewed' }],
+    'fail-no-renew-time': [
+      { on: 'Node worker-1', message: 'neverRenewed', text: 'is Ready, but its Lease has no renewTime' },
+    ],
     'fail-node-lost-unnoticed': [{ on: 'Node kind-worker2', message: 'stale' }],
+    'fail-only-other-node-has-lease': [{ on: 'Node worker-1', message: 'missing' }],
   },
   notApplicable: ['na-not-ready', 'na-virtual-node', 'na-deleted', 'na-node-of-the-cluster-below'],
   inconclusive: ['inconclusive-just-stale', 'inconclusive-new-node', 'inconclusive-unreadable-time'],

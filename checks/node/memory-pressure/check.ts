@@ -4,7 +4,7 @@ import { defineCheck, nodePressure } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 3,
-  title: 'No Node is short of memory',
+  title: 'No Node has MemoryPressure',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/',
@@ -13,11 +13,11 @@ export default defineCheck({
   messages: {
     pressed: 'reports MemoryPressure: {message}',
     everywhere: {
-      text: 'reports MemoryPressure, as does every Node that takes Pods: {message}',
+      text: 'reports MemoryPressure, like every schedulable Node: {message}',
       severity: 'high',
     },
   },
-  repair: 'ps aux --sort=-rss | head  # on Node {object.name}: shows what uses the memory; limit it, or move it away',
+  repair: 'ps aux --sort=-rss | head  # on Node {object.name}: shows what uses the memory. Limit or move that workload',
   causedBy: { 'capacity/node-memory-low': 'same-node' },
   ...nodePressure('MemoryPressure', 'node.kubernetes.io/memory-pressure', ['EvictionThresholdMet', 'SystemOOM']),
 });

@@ -8,7 +8,16 @@ export default defineContract(check, {
   pass: ['pass-none', 'pass-other-pressure', 'pass-taint-left-behind'],
   fail: {
     'fail-one-of-two': [
-      { on, message: 'pressed', text: 'reports MemoryPressure: kubelet has insufficient memory available' },
+      {
+        on,
+        message: 'pressed',
+        text: 'reports MemoryPressure: kubelet has insufficient memory available',
+        evidence: [
+          '1 Pod evicted from this Node, such as shop/web-1',
+          '2026-01-01T11:30:00Z EvictionThresholdMet: Attempting to reclaim memory',
+          '2026-01-01T11:31:00Z SystemOOM: System OOM encountered, victim process: java, pid: 4711',
+        ],
+      },
     ],
     'fail-just-now': [{ on, message: 'pressed' }],
     'fail-other-node-ready-just-now': [{ on, message: 'pressed' }],
@@ -19,7 +28,7 @@ export default defineContract(check, {
       {
         on,
         message: 'everywhere',
-        text: 'reports MemoryPressure, as does every Node that takes Pods: kubelet has insufficient memory available',
+        text: 'reports MemoryPressure, like every schedulable Node: kubelet has insufficient memory available',
       },
     ],
     'fail-single-node': [{ on, message: 'everywhere' }],

@@ -12,7 +12,7 @@ import { problemsOfNode } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'Every Node that reports its state is Ready',
+  title: 'No kubelet reports its Node as NotReady',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/reference/node/node-status/#condition',
@@ -21,18 +21,18 @@ export default defineCheck({
   grace: '1m',
   since: { condition: 'Ready' },
   options: {
-    maxNotReady: { description: 'Nodes that may be not Ready at a time', type: 'integer', minimum: 0, default: 0 },
+    maxNotReady: { description: 'How many Nodes may be NotReady', type: 'integer', minimum: 0, default: 0 },
   },
   messages: {
-    notReady: 'is not Ready: {problems}',
+    notReady: 'is NotReady: {problems}',
     youngNotReady: {
-      text: 'is younger than 5m and not Ready: {problems}',
+      text: 'is NotReady, but younger than 5m: {problems}',
       severity: 'medium',
       repair: 'Wait until the Node is 5 minutes old: a new Node needs time to start.',
     },
     noWorkerReady: {
       escalates: 'notReady',
-      text: 'is not Ready, and neither is any other worker Node: {problems}',
+      text: 'is NotReady, and no other worker Node is Ready: {problems}',
       severity: 'critical',
     },
   },
@@ -45,7 +45,7 @@ export default defineCheck({
 
   examine(node, { cannotTell, derive, older, options, report, skip }) {
     const ready = condition(node, 'Ready');
-    if (!ready || ready.status === 'Unknown') return skip('has stopped reporting, or never did');
+    if (!ready || ready.status === 'Unknown') return skip('does not post its status');
     if (ready.status === 'True') return;
     if (ready.status !== 'False') return cannotTell('its Ready condition is neither True, False nor Unknown');
     if (derive(notReadyNodes) <= options.maxNotReady) return;

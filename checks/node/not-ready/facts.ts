@@ -2,14 +2,14 @@ import { excerpt } from 'kubefault/sdk';
 
 const problems: readonly (readonly [RegExp, string])[] = [
   [/container runtime (is down|status check)/i, 'the container runtime is down'],
-  [/PLEG is not healthy/i, 'the runtime does not list its containers in time (PLEG)'],
-  [/network ?plugin|cni/i, 'the network plugin is not ready'],
+  [/PLEG is not healthy/i, 'PLEG is not healthy (the runtime lists containers too slowly)'],
+  [/network ?plugin|cni/i, 'the CNI plugin is not ready'],
   [/CSINode is not/i, 'CSINode is not initialized'],
   [/node is shutting down/i, 'the machine is shutting down'],
 ];
 
 /**
- * Says why a Node is not Ready. Known problems are in our own words, and other messages are quoted. The kubelet joins
+ * Describes why a Node is NotReady. Known problems are shortened, and other messages are quoted. The kubelet joins
  * several problems into one message: `[container runtime is down, PLEG is not healthy: ...]`.
  */
 export function problemsOfNode({

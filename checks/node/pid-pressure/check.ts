@@ -4,7 +4,7 @@ import { defineCheck, nodePressure } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 3,
-  title: 'No Node is short of process ids',
+  title: 'No Node has PIDPressure',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/policy/pid-limiting/',
@@ -13,7 +13,7 @@ export default defineCheck({
   messages: {
     pressed: 'reports PIDPressure: {message}',
     everywhere: {
-      text: 'reports PIDPressure, as does every Node that takes Pods: {message}',
+      text: 'reports PIDPressure, like every schedulable Node: {message}',
       severity: 'high',
     },
   },

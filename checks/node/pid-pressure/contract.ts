@@ -8,7 +8,15 @@ export default defineContract(check, {
   pass: ['pass-none', 'pass-other-pressure', 'pass-taint-left-behind'],
   fail: {
     'fail-one-of-two': [
-      { on, message: 'pressed', text: 'reports PIDPressure: kubelet has insufficient PID available' },
+      {
+        on,
+        message: 'pressed',
+        text: 'reports PIDPressure: kubelet has insufficient PID available',
+        evidence: [
+          '1 Pod evicted from this Node, such as shop/web-1',
+          '2026-01-01T11:30:00Z EvictionThresholdMet: Attempting to reclaim pids',
+        ],
+      },
     ],
     'fail-just-now': [{ on, message: 'pressed' }],
     'fail-other-node-ready-just-now': [{ on, message: 'pressed' }],
@@ -19,7 +27,7 @@ export default defineContract(check, {
       {
         on,
         message: 'everywhere',
-        text: 'reports PIDPressure, as does every Node that takes Pods: kubelet has insufficient PID available',
+        text: 'reports PIDPressure, like every schedulable Node: kubelet has insufficient PID available',
       },
     ],
     'fail-single-node': [{ on, message: 'everywhere' }],

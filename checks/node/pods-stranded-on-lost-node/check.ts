@@ -3,7 +3,7 @@ import { condition, defineCheck, isFinished, ownerOf, type Reader, shifted, tole
 
 export default defineCheck({
   version: 1,
-  title: 'Every Pod of a lost Node is replaced',
+  title: 'Every Pod of a NotReady Node is replaced',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/#non-graceful-node-shutdown',
@@ -12,11 +12,11 @@ export default defineCheck({
   grace: '5m',
   messages: {
     notEvicted: {
-      text: 'is not evicted from Node {node}, which is lost, so that nothing replaces it',
+      text: 'is not evicted from NotReady Node {node}, so it is not replaced',
       repair: 'kubectl delete pod {object.name} -n {object.namespace}',
     },
-    holdsName: 'waits on Node {node}, which is lost, and a StatefulSet replaces no Pod before it is gone',
-    holdsVolume: 'keeps volume {volume} on Node {node}, which is lost, so that its replacement cannot start',
+    holdsName: 'is stuck in Terminating on NotReady Node {node}, so its StatefulSet cannot replace it',
+    holdsVolume: 'keeps volume {volume} attached to NotReady Node {node}, so its replacement cannot start',
   },
   repair:
     'kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute  # only if the machine is off',
@@ -28,20 +28,20 @@ export default defineCheck({
 
   examine(pod, { cannotTell, get, list, older, report, skip }) {
     const owner = ownerOf(pod);
-    if (!owner || isFinished(pod)) return skip('needs no replacement');
-    if (['DaemonSet', 'Node'].includes(owner.kind)) return skip('belongs to its Node');
+    if (!owner || isFinished(pod)) return skip('has finished, or has no controller');
+    if (['DaemonSet', 'Node'].includes(owner.kind)) return skip('is a DaemonSet Pod or a static Pod');
     const node = get(Node, { name: pod.spec?.nodeName ?? '' });
-    if (!node) return skip('is on no Node');
+    if (!node) return skip('is not on an existing Node');
     const ready = condition(node, 'Ready');
     if (ready?.status === 'True') return;
     if (ready?.status !== 'False' && ready?.status !== 'Unknown')
-      return cannotTell('its Node does not say whether it is Ready');
-    const patience = secondsTolerated(pod, ready.status);
-    if (patience === undefined) return skip('tolerates the loss of its Node for as long as it lasts');
+      return cannotTell('its Node does not report whether it is Ready');
+    const seconds = secondsTolerated(pod, ready.status);
+    if (seconds === undefined) return skip('tolerates a NotReady Node without tolerationSeconds');
     const { lastTransitionTime: lost } = ready;
-    if (lost && !older(lost, patience * 1000))
-      return cannotTell('its Node was lost a short time ago', { since: lost, grace: patience * 1000 });
-    const at = { since: lost && shifted(lost, patience * 1000) };
+    if (lost && !older(lost, seconds * 1000))
+      return cannotTell('its tolerationSeconds have not expired yet', { since: lost, grace: seconds * 1000 });
+    const at = { since: lost && shifted(lost, seconds * 1000) };
     const data = { node: node.metadata.name };
     if (!pod.metadata.deletionTimestamp) return report('notEvicted', data, at);
     if (owner.kind === 'StatefulSet') return report('holdsName', data, at);
@@ -51,7 +51,7 @@ export default defineCheck({
   },
 });
 
-/** How long the Pod stays on a lost Node, in seconds. Undefined: for as long as the Node is lost. */
+/** How long the Pod stays on a lost Node, in seconds. Undefined: forever. */
 function secondsTolerated({ spec }: Pod, status: 'False' | 'Unknown'): number | undefined {
   const key = `node.kubernetes.io/${status === 'False' ? 'not-ready' : 'unreachable'}`;
   const tolerations = (spec?.tolerations ?? []).filter(toleration =>

@@ -11,33 +11,40 @@ export default defineContract(check, {
       {
         on: stateful,
         message: 'holdsName',
-        text: 'waits on Node worker-1, which is lost, and a StatefulSet replaces no Pod before it is gone',
+        text: 'is stuck in Terminating on NotReady Node worker-1, so its StatefulSet cannot replace it',
       },
     ],
     'fail-not-evicted': [
       {
         on: stateless,
         message: 'notEvicted',
-        text: 'is not evicted from Node worker-1, which is lost, so that nothing replaces it',
+        text: 'is not evicted from NotReady Node worker-1, so it is not replaced',
       },
     ],
     'fail-volume': [
       {
         on: stateless,
         message: 'holdsVolume',
-        text: 'keeps volume pv-1 on Node worker-1, which is lost, so that its replacement cannot start',
+        text: 'keeps volume pv-1 attached to NotReady Node worker-1, so its replacement cannot start',
       },
     ],
     'fail-no-toleration': [{ on: stateful, message: 'notEvicted' }],
+    'fail-not-ready-toleration-expired': [{ on: 'ReplicaSet shop/db', message: 'notEvicted' }],
   },
   notApplicable: ['na-no-owner', 'na-finished', 'na-daemon-set', 'na-tolerates-without-end', 'na-no-node'],
-  inconclusive: ['inconclusive-tolerated', 'inconclusive-just-lost'],
+  inconclusive: [
+    'inconclusive-tolerated',
+    'inconclusive-just-lost',
+    'inconclusive-tolerated-without-grace',
+    'inconclusive-odd-status',
+  ],
+  options: { 'inconclusive-tolerated-without-grace': { grace: '0s' } },
   healthyWithout: {
     'Pod metadata.ownerReferences.**': 'a Pod without a controller is never replaced',
-    'Pod spec.nodeName': 'a Pod without a Node is on no lost Node',
-    'Pod spec.tolerations.**': 'a Pod without tolerationSeconds asks to stay',
-    'Pod spec.volumes.**': 'a Pod without volumes holds none',
-    'PersistentVolumeClaim spec.volumeName': 'a claim without a volume holds none',
+    'Pod spec.nodeName': 'a Pod without a Node is not on a lost Node',
+    'Pod spec.tolerations.**': 'a Pod without tolerationSeconds stays on purpose',
+    'Pod spec.volumes.**': 'a Pod without volumes has nothing attached',
+    'PersistentVolumeClaim spec.volumeName': 'a claim without a volume has nothing attached',
     'VolumeAttachment spec.**': 'the attachment has to name the volume and the Node',
   },
 });

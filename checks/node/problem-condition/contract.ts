@@ -11,11 +11,18 @@ export default defineContract(check, {
       {
         on,
         message: 'severe',
-        text: 'has the problem ReadonlyFilesystem: FilesystemIsReadOnly: Remounting filesystem read-only',
+        text: 'has the problem condition ReadonlyFilesystem: FilesystemIsReadOnly: Remounting filesystem read-only',
+        evidence: ['2026-01-01T11:29:00Z IOError: Buffer I/O error on dev sda1'],
       },
     ],
     'fail-kube-proxy-unhealthy': [{ on, message: 'severe' }],
-    'fail-frequent-restarts': [{ on, message: 'problem' }],
+    'fail-frequent-restarts': [
+      {
+        on,
+        message: 'problem',
+        text: 'has the problem condition FrequentKubeletRestart: FrequentKubeletRestart: Found 6 matching logs, which meets the threshold of 5',
+      },
+    ],
     'fail-several': [
       { on, message: 'severe' },
       { on, message: 'problem' },
@@ -27,7 +34,7 @@ export default defineContract(check, {
       {
         on,
         message: 'unlisted',
-        text: 'has a condition that looks like a problem, VMEventScheduled True: VMEventScheduled: Redeploy Scheduled',
+        text: 'has the condition VMEventScheduled=True, which may be a problem: VMEventScheduled: Redeploy Scheduled',
       },
     ],
     'fail-other-type-counts': [{ on, message: 'problem' }],
@@ -35,6 +42,17 @@ export default defineContract(check, {
     'fail-unhealthy': [{ on, message: 'unlisted' }],
     'fail-own-type': [{ on, message: 'problem' }],
     'fail-filesystem-read-only': [{ on: 'Node kind-worker2', message: 'severe' }],
+    'fail-remaining-known-types': [
+      { on, message: 'severe' },
+      { on, message: 'severe' },
+      { on, message: 'severe' },
+      { on, message: 'severe' },
+      { on, message: 'severe' },
+      { on, message: 'problem' },
+      { on, message: 'problem' },
+      { on, message: 'problem' },
+      { on, message: 'problem' },
+    ],
   },
   notApplicable: [
     'na-no-detector',
@@ -43,6 +61,7 @@ export default defineContract(check, {
     'na-k3s-server',
     'na-other-type-ignored',
     'na-deleted',
+    'na-reported-by-other-checks',
   ],
   inconclusive: ['inconclusive-odd-status', 'inconclusive-heartbeat-unreadable'],
   options: {

@@ -1,5 +1,5 @@
 /**
- * Types of conditions from the configurations that come with node-problem-detector. True means a problem.
+ * Condition types from the default configurations of node-problem-detector. True means a problem.
  * https://kubernetes.io/docs/tasks/debug/debug-cluster/monitor-node-health/
  */
 export const knownProblems: readonly string[] = [
@@ -47,7 +47,7 @@ export const handledElsewhere: readonly string[] = [
 ];
 
 /** Reasons of events about temporary problems that the detector reports. Such a problem can become permanent. */
-export const tellingEvents: readonly string[] = [
+export const problemEvents: readonly string[] = [
   'TaskHung',
   'KernelOops',
   'Ext4Error',
@@ -58,7 +58,7 @@ export const tellingEvents: readonly string[] = [
 ];
 
 /**
- * Does the name of a condition say that something is well? If so, False is the problem. Amazon's node monitoring agent
+ * Does the type of a condition describe a healthy state? If so, False is the problem. Amazon's node monitoring agent
  * uses such names: `NetworkingReady`.
  */
-export const statesHealth = (type: string): boolean => /(?<!Not)Ready$|(?<!Un)Available$|Healthy$/.test(type);
+export const meansHealthy = (type: string): boolean => /(?<!Not)Ready$|(?<!Un)Available$|Healthy$/.test(type);

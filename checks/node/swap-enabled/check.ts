@@ -4,7 +4,7 @@ import { defineCheck, isUnready, settingsOfMachine } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'No Node uses swap that its kubelet refuses',
+  title: 'No Node has swap enabled while its kubelet has failSwapOn',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/cluster-administration/swap-memory-management/',
@@ -12,8 +12,8 @@ export default defineCheck({
   ignores: ['being-deleted'],
   documents: [NodeSettings],
   messages: {
-    refused: 'uses swap ({devices}), and its kubelet will refuse to start with swap',
-    stopped: { text: 'uses swap ({devices}), and its kubelet refuses to start with swap', severity: 'high' },
+    refused: 'has swap enabled ({devices}), so its kubelet will fail at the next restart (failSwapOn)',
+    stopped: { text: 'is NotReady with swap enabled ({devices}): its kubelet cannot start', severity: 'high' },
   },
   repair:
     'swapoff -a  # on Node {object.name}. Then remove the swap from /etc/fstab, or set failSwapOn: false for the kubelet',
@@ -23,7 +23,7 @@ export default defineCheck({
     if (!settings) return;
     const { kubeletConfig, swap } = settings;
     if (swap === undefined || kubeletConfig === undefined)
-      return cannotTell('its machine does not show swap or kubelet settings');
+      return cannotTell('/proc/swaps or the configuration of its kubelet could not be read');
     // The first line has the headings.
     const devices = swap
       .split('\n')

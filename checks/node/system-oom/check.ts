@@ -4,7 +4,7 @@ import { isAgent, victimOf } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'No Node has run out of memory lately',
+  title: 'No Node had a SystemOOM recently',
   severity: 'medium',
   profile: 'platform',
   reference:
@@ -16,9 +16,9 @@ export default defineCheck({
     window: { description: 'Older events do not count', type: 'string', format: 'duration', default: '6h' },
   },
   messages: {
-    killed: 'has run out of memory, and its kernel has killed {victims}',
+    killed: 'ran out of memory (SystemOOM), and the OOM killer killed {victims}',
     killedAgent: {
-      text: 'has run out of memory, and its kernel has killed {victims}, which the Node needs',
+      text: 'ran out of memory (SystemOOM), and the OOM killer killed {victims}, which the Node needs',
       severity: 'high',
     },
   },

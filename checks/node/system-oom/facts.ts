@@ -1,13 +1,13 @@
 import type { Event } from 'kubefault/resources';
 
-/** Programs without which a Node does not work, as the kernel names them: with 15 characters at most. */
+/** Programs without which a Node does not work, as the kernel names them: at most 15 characters. */
 const agents =
   /^(kubelet|containerd|crio|dockerd|k3s|rke2|kube-proxy|calico-node|cilium-agent|flanneld|kindnetd|ovnkube|antrea-agent|aws-k8s-agent)/;
 
 export const isAgent = (victim: string): boolean => agents.test(victim);
 
 /**
- * The program that the kernel killed because the whole Node had no memory left. Undefined: the event tells of something
+ * The program that the kernel killed because the whole Node had no memory left. Undefined: the event is about something
  * else, such as a container that reached its own limit.
  *
  * The kubelet reports `SystemOOM`. node-problem-detector reports `OOMKilling`, and quotes the kernel.

@@ -1,12 +1,12 @@
 import { Event, Node } from 'kubefault/resources';
 import { defineCheck, eventTime, formatEvent, groupBy, isCordoned, latest, type Reader } from 'kubefault/sdk';
 
-/** The kubelet creates these events when it notices a cordon or its end. */
+/** The kubelet creates these events when its Node is cordoned or uncordoned. */
 const ofCordon = ['NodeNotSchedulable', 'NodeSchedulable'];
 
 export default defineCheck({
   version: 1,
-  title: 'No Node has restarted lately without a cordon',
+  title: 'No Node was rebooted recently without a cordon',
   severity: 'low',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-cluster/',
@@ -16,8 +16,8 @@ export default defineCheck({
   options: {
     window: { description: 'Older events do not count', type: 'string', format: 'duration', default: '6h' },
   },
-  messages: { rebooted: 'has restarted, although nobody had cordoned it' },
-  repair: 'journalctl -b -1 -e  # on the Node: the end of the log before the restart',
+  messages: { rebooted: 'has rebooted without being cordoned' },
+  repair: 'journalctl -b -1 -e  # on the Node: the end of the log before the reboot',
   causedBy: {
     'node/problem-condition': 'same-node',
     'node/system-oom': 'same-node',
@@ -31,14 +31,14 @@ export default defineCheck({
     });
     const reboots = events.filter(({ reason }) => reason === 'Rebooted');
     if (reboots.length === 0) return;
-    if (events.some(({ reason = '' }) => ofCordon.includes(reason))) return skip('was cordoned for its restart');
+    if (events.some(({ reason = '' }) => ofCordon.includes(reason))) return skip('was cordoned for its reboot');
     report('rebooted', {}, { since: latest(reboots.flatMap(event => eventTime(event) ?? [])), recurs: true });
   },
 
   evidence: ({ metadata }, { derive }) => (derive(eventsByNode).get(metadata.name) ?? []).map(formatEvent),
 });
 
-/** A fact for `derive`: the events about restarts and cordons, by name of the Node. */
+/** A fact for `derive`: the events about reboots and cordons, by name of the Node. */
 const eventsByNode = ({ list }: Reader<typeof Event>) =>
   groupBy(
     list(Event).filter(

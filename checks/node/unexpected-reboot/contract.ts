@@ -2,16 +2,21 @@ import { defineContract } from 'kubefault/testing';
 import check from './check.ts';
 
 export default defineContract(check, {
-  pass: ['pass-no-event', 'pass-kubelet-restarted', 'pass-yesterday'],
+  pass: ['pass-no-event', 'pass-kubelet-restarted', 'pass-before-the-window'],
   fail: {
     'fail-rebooted': [
-      { on: 'Node worker-1', message: 'rebooted', text: 'has restarted, although nobody had cordoned it' },
+      {
+        on: 'Node worker-1',
+        message: 'rebooted',
+        text: 'has rebooted without being cordoned',
+        evidence: ['2026-01-01T06:00:01Z Rebooted: Node worker-1 Rebooted'],
+      },
     ],
   },
   notApplicable: ['na-cordoned', 'na-was-cordoned'],
   healthyWithout: {
-    'Event (involvedObject.kind)': 'the event is about no Node',
-    'Event involvedObject.name': 'the event is about no Node',
-    'Event reason': 'the reason says that the Node has restarted',
+    'Event (involvedObject.kind)': 'the event is not about a Node',
+    'Event involvedObject.name': 'the event is not about a Node',
+    'Event reason': 'only the reason shows that the Node has rebooted',
   },
 });

@@ -12,22 +12,22 @@ export default defineCheck({
   reads: [Node],
   options: {
     minFraction: {
-      description: "Share of a zone's Nodes that is an outage; the node controller takes the same by default",
+      description: "Fraction of a zone's Nodes that counts as an outage. The node controller has the same default",
       type: 'number',
       minimum: 0,
       maximum: 1,
       default: 0.55,
     },
-    minNodes: { description: 'No fewer Nodes are an outage', type: 'integer', minimum: 1, default: 2 },
-    within: { description: 'How close together they were lost', type: 'string', format: 'duration', default: '5m' },
+    minNodes: { description: 'Minimum number of lost Nodes', type: 'integer', minimum: 1, default: 2 },
+    within: { description: 'Nodes lost within this time count', type: 'string', format: 'duration', default: '5m' },
   },
   messages: {
     zoneLost: {
-      text: '{lost} of the {nodes} Nodes {place} stopped reporting at about the same time: {names}',
+      text: '{lost} of the {nodes} Nodes {place} became NotReady and unreachable at about the same time: {names}',
       repair: 'Restore the power or the network of these Nodes. Do not delete them: their Pods may still run.',
     },
     allLost: {
-      text: 'all of its {nodes} Nodes stopped reporting at about the same time: look at the API server and the controller manager first',
+      text: 'all {nodes} Nodes became NotReady and unreachable at about the same time: check the API server and the controller manager first',
       repair:
         'Restore the network between the Nodes and the API server. Do not delete Nodes: their Pods may still run.',
     },
@@ -44,12 +44,12 @@ export default defineCheck({
     const all = lostTogether(nodes.filter(isSilent), within);
     if (all.length === nodes.length && all.length >= minNodes)
       return report('allLost', { nodes: nodes.length }, about(all));
-    for (const [zone, members] of nodesByZone(nodes)) {
-      const lost = lostTogether(members.filter(isSilent), within);
-      if (lost.length < minNodes || lost.length < minFraction * members.length) continue;
+    for (const [zone, inZone] of nodesByZone(nodes)) {
+      const lost = lostTogether(inZone.filter(isSilent), within);
+      if (lost.length < minNodes || lost.length < minFraction * inZone.length) continue;
       const place = zone ? `of zone ${zone}` : 'without a zone';
       const names = [...lost.slice(0, 10).map(({ metadata }) => metadata.name), ...(lost.length > 10 ? ['...'] : [])];
-      const data = { lost: lost.length, nodes: members.length, place, names: names.join(', ') };
+      const data = { lost: lost.length, nodes: inZone.length, place, names: names.join(', ') };
       report('zoneLost', data, { key: zone, ...about(lost) });
     }
   },
