@@ -4,7 +4,7 @@ import { defineCheck, excerpt, formatEvent, toRef } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every volume is attached and detached when a Node needs that',
+  title: 'No VolumeAttachment is stuck attaching or detaching',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/storage/volumes/#csi',
@@ -12,14 +12,14 @@ export default defineCheck({
   enriches: [EventsOf],
   grace: '3m',
   messages: {
-    notAttached: 'has not attached volume {volume} to Node {node}: {problem}',
-    // A Pod that waits for the volume on another Node has a finding of storage/multi-attach.
+    notAttached: 'has failed to attach volume {volume} to Node {node}: {problem}',
+    // storage/multi-attach reports a Pod that waits for the volume on another Node.
     notDetached: {
-      text: 'has not detached volume {volume} from Node {node}: {problem}',
+      text: 'has failed to detach volume {volume} from Node {node}: {problem}',
       severity: 'medium',
     },
   },
-  repair: 'kubectl describe volumeattachment {object.name}  # repair what the error of driver {driver} names',
+  repair: 'kubectl describe volumeattachment {object.name}  # repair the error of CSI driver {driver}',
   causedBy: { 'storage/csi-driver-not-registered': 'same-node', 'node/heartbeat-lost': 'same-node' },
 
   examine({ metadata, spec, status }, { report }) {
@@ -27,7 +27,7 @@ export default defineCheck({
     const volume = source?.persistentVolumeName ?? '(inline)';
     const related = volume === '(inline)' ? [] : [{ kind: 'PersistentVolume', name: volume }];
     const problemOf = (error: { readonly message?: string | undefined } | undefined): string =>
-      excerpt(error?.message ?? '') || `driver ${driver} reports nothing`;
+      excerpt(error?.message ?? '') || `CSI driver ${driver} reports no error`;
 
     const { creationTimestamp, deletionTimestamp } = metadata;
     if (deletionTimestamp) {

@@ -7,11 +7,22 @@ export default defineContract(check, {
   pass: ['pass-attached'],
   fail: {
     'fail-error': [
-      { on, message: 'notAttached', text: 'has not attached volume pv-1 to Node worker-1: disk not found' },
+      {
+        on,
+        message: 'notAttached',
+        text: 'has failed to attach volume pv-1 to Node worker-1: disk not found',
+        evidence: ['2026-01-01T11:59:00Z FailedAttachVolume: disk not found'],
+      },
     ],
-    'fail-no-answer': [{ on, message: 'notAttached' }],
+    'fail-no-answer': [
+      {
+        on,
+        message: 'notAttached',
+        text: 'has failed to attach volume pv-1 to Node worker-1: CSI driver disk.example.com reports no error',
+      },
+    ],
     'fail-detach-hangs': [
-      { on, message: 'notDetached', text: 'has not detached volume pv-1 from Node worker-1: disk is busy' },
+      { on, message: 'notDetached', text: 'has failed to detach volume pv-1 from Node worker-1: disk is busy' },
     ],
   },
   inconclusive: ['inconclusive-created-just-now'],

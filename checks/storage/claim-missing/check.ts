@@ -3,7 +3,7 @@ import { claimsOf, defineCheck, joinSome } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every PersistentVolumeClaim that a Pod names exists',
+  title: 'Every PersistentVolumeClaim that a Pod references exists',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/storage/persistent-volumes/#claims-as-volumes',
@@ -13,9 +13,9 @@ export default defineCheck({
   grace: '1m',
   messages: {
     missing:
-      'names PersistentVolumeClaim {claim} for volume {volume}, which does not exist; its namespace has {claims}',
+      'needs PersistentVolumeClaim {claim} for volume {volume}, but it was not found. The namespace has {claims}',
   },
-  repair: 'kubectl edit {object}  # correct the name of the claim, or create PersistentVolumeClaim {claim}',
+  repair: 'kubectl edit {object}  # correct claimName, or create PersistentVolumeClaim {claim}',
 
   examine(pod, { get, list, report, skip }) {
     const { creationTimestamp: since, namespace } = pod.metadata;
@@ -24,7 +24,7 @@ export default defineCheck({
     for (const { claim, volume } of volumes) {
       if (get(PersistentVolumeClaim, { namespace, name: claim })) continue;
       const names = list(PersistentVolumeClaim, { namespace }).map(({ metadata }) => metadata.name);
-      const claims = names.length > 0 ? joinSome(names, 5) : 'no claim';
+      const claims = names.length > 0 ? joinSome(names, 5) : 'none';
       report('missing', { claim, claims, volume }, { key: claim, since });
     }
   },

@@ -10,14 +10,14 @@ export default defineContract(check, {
       {
         on,
         message: 'missing',
-        text: 'names PersistentVolumeClaim data for volume files, which does not exist; its namespace has no claim',
+        text: 'needs PersistentVolumeClaim data for volume files, but it was not found. The namespace has none',
       },
     ],
     'fail-name-typo': [
       {
         on,
         message: 'missing',
-        text: 'names PersistentVolumeClaim dta for volume files, which does not exist; its namespace has data, logs',
+        text: 'needs PersistentVolumeClaim dta for volume files, but it was not found. The namespace has data, logs',
       },
     ],
     'fail-claim-of-other-namespace': [{ on, message: 'missing' }],

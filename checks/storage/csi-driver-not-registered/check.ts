@@ -9,11 +9,11 @@ import {
   StorageClass,
 } from 'kubefault/resources';
 import { defineCheck, isVirtualNode, migratedDriver, plural, toRef } from 'kubefault/sdk';
-import { driversWanted, hasProvisioner, missingSince, pluginOf, waitedSince, waitingClaims } from './facts.ts';
+import { driversNeeded, hasProvisioner, missingSince, pluginOf, waitedSince, waitingClaims } from './facts.ts';
 
 export default defineCheck({
   version: 3,
-  title: 'Every CSI driver that is needed is registered where it is needed',
+  title: 'Every CSI driver is registered where its volumes are needed',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/storage/volumes/#csi',
@@ -24,14 +24,14 @@ export default defineCheck({
   grace: '5m',
   messages: {
     notRegistered: {
-      text: 'has no CSI driver {driver} registered; {pods} there with its volumes: {names}',
+      text: 'has no registered CSI driver {driver}, which is needed by {pods}: {names}',
       repair:
         'kubectl get pods -A -o wide --field-selector spec.nodeName={object.name}  # start or repair the Pod of {driver}',
     },
     noProvisioner: {
-      text: 'is waited for by {claims}, and nothing in the cluster looks like its provisioner {provisioner}',
+      text: 'has {claims} in Pending, but no CSIDriver or Pod matches its provisioner {provisioner}',
       confidence: 'suspected',
-      repair: 'Install the provisioner {needed}, or give the claims another StorageClass.',
+      repair: 'Install the provisioner {needed}, or give the PersistentVolumeClaims another StorageClass.',
     },
   },
   causedBy: { 'workload/container-start-error': 'related', 'workload/image-pull-failure': 'related' },
@@ -41,10 +41,10 @@ export default defineCheck({
     if (subject.kind === 'Node') {
       if (isVirtualNode(subject)) return skip('is a virtual Node');
       const csiNode = get(CSINode, { name });
-      const wanted = driversWanted(subject, csiNode, { get, list });
-      if (wanted.size === 0) return skip('runs no Pod with a volume of a CSI driver');
+      const drivers = driversNeeded(subject, csiNode, { get, list });
+      if (drivers.size === 0) return skip('runs no Pod with a volume of a CSI driver');
       const registered = csiNode?.spec?.drivers?.map(driver => driver.name) ?? [];
-      for (const [driver, pods] of [...wanted].filter(([driver]) => !registered.includes(driver))) {
+      for (const [driver, pods] of [...drivers].filter(([driver]) => !registered.includes(driver))) {
         const names = pods.slice(0, 3).map(({ metadata }) => `${metadata.namespace}/${metadata.name}`);
         const data = { driver, pods: plural(pods.length, 'Pod'), names: names.join(', ') };
         report('notRegistered', data, {
@@ -59,17 +59,17 @@ export default defineCheck({
     if (['kubernetes.io/no-provisioner', 'kubernetes.io/host-path'].includes(provisioner))
       return skip('needs no provisioner');
     const claims = waitingClaims(subject, { list });
-    if (claims.length === 0) return skip('no claim waits for it');
+    if (claims.length === 0) return skip('has no PersistentVolumeClaim that waits for a volume');
     if (hasProvisioner(provisioner, { derive, get })) return;
     const since = claims.flatMap(claim => waitedSince(claim, subject, { derive }) ?? []).toSorted()[0];
     const needed = migratedDriver(provisioner) ?? provisioner;
-    const data = { claims: plural(claims.length, 'claim'), provisioner, needed };
+    const data = { claims: plural(claims.length, 'PersistentVolumeClaim'), provisioner, needed };
     report('noProvisioner', data, { since, related: claims.slice(0, 20).map(toRef) });
   },
 
   evidence(subject, { get }) {
     if (subject.kind === 'StorageClass') return [];
     const registered = get(CSINode, subject.metadata)?.spec?.drivers ?? [];
-    return [`registered there: ${registered.map(({ name }) => name).join(', ') || 'no driver'}`];
+    return [`registered CSI drivers: ${registered.map(({ name }) => name).join(', ') || 'none'}`];
   },
 });

@@ -12,16 +12,19 @@ export default defineContract(check, {
     'pass-provisioner-by-name',
     'pass-provisioner-by-argument',
     'pass-provisioner-by-image',
+    'pass-provisioner-in-other-fields',
   ],
   fail: {
     'fail-not-registered': [
       {
         on: node,
         message: 'notRegistered',
-        text: 'has no CSI driver x.csi.example.com registered; 1 Pod there with its volumes: shop/db-0',
+        text: 'has no registered CSI driver x.csi.example.com, which is needed by 1 Pod: shop/db-0',
       },
     ],
-    'fail-other-driver-registered': [{ on: node, message: 'notRegistered' }],
+    'fail-other-driver-registered': [
+      { on: node, message: 'notRegistered', evidence: ['registered CSI drivers: y.csi.example.com'] },
+    ],
     'fail-no-csi-node': [{ on: node, message: 'notRegistered' }],
     'fail-inline-volume': [{ on: node, message: 'notRegistered' }],
     'fail-ephemeral-volume': [{ on: node, message: 'notRegistered' }],
@@ -37,7 +40,7 @@ export default defineContract(check, {
       {
         on: storageClass,
         message: 'noProvisioner',
-        text: 'is waited for by 1 claim, and nothing in the cluster looks like its provisioner x.csi.example.com',
+        text: 'has 1 PersistentVolumeClaim in Pending, but no CSIDriver or Pod matches its provisioner x.csi.example.com',
       },
     ],
     'fail-migrated-provisioner': [{ on: storageClass, message: 'noProvisioner' }],
@@ -48,6 +51,11 @@ export default defineContract(check, {
     'fail-common-word-in-a-name': [{ on: storageClass, message: 'noProvisioner' }],
     'fail-provisioner-missing': [{ on: 'StorageClass provisioner-missing', message: 'noProvisioner' }],
     'fail-csi-driver-absent': [{ on: 'Node kind-worker', message: 'notRegistered' }],
+    'fail-only-common-words': [
+      { on: 'StorageClass gke', message: 'noProvisioner' },
+      { on: 'StorageClass azure', message: 'noProvisioner' },
+      { on: 'StorageClass own', message: 'noProvisioner' },
+    ],
   },
   notApplicable: [
     'na-node-alone',
@@ -75,14 +83,15 @@ export default defineContract(check, {
     'inconclusive-consumer-created-just-now',
   ],
   healthyWithout: {
-    'Pod metadata.deletionTimestamp': 'a Pod that has ended and stays has no volume mounted',
-    'Pod spec.nodeName': 'a Pod on no Node needs its volumes nowhere',
+    'Pod metadata.deletionTimestamp': 'a finished Pod that is not Terminating has no volume mounted',
+    'Pod spec.nodeName': 'an unscheduled Pod needs no driver yet',
     'Pod spec.volumes.**': 'a Pod without the volume needs no driver',
-    'PersistentVolumeClaim spec.volumeName': 'a claim without a volume is a matter of storage/pvc-pending',
+    'PersistentVolumeClaim spec.volumeName': 'storage/pvc-pending reports a claim without a volume',
     'PersistentVolume spec.csi': 'a volume of another kind needs no CSI driver',
     'PersistentVolume spec.awsElasticBlockStore': 'a volume of another kind needs no CSI driver',
-    'CSINode metadata.annotations.**': 'without it the kubelet mounts volumes of the old kind itself',
-    'PersistentVolumeClaim spec.storageClassName': 'a claim of no class waits for no provisioner',
-    'PersistentVolumeClaim metadata.annotations.**': 'with WaitForFirstConsumer nothing is made before a Pod is placed',
+    'CSINode metadata.annotations.**': 'without the annotation, the kubelet mounts in-tree volumes itself',
+    'PersistentVolumeClaim spec.storageClassName': 'a claim without a class waits for no provisioner',
+    'PersistentVolumeClaim metadata.annotations.**':
+      'with WaitForFirstConsumer, provisioning waits for a scheduled Pod',
   },
 });

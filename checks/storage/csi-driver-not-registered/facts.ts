@@ -28,16 +28,16 @@ import {
   type VolumeSource,
 } from 'kubefault/sdk';
 
-/** Does a Pod need its volumes? If a Pod is being deleted, its volumes can stay mounted after its containers end. */
+/** Does a Pod need its volumes? If a Pod is being deleted, its volumes can stay mounted after its containers exit. */
 const needsVolumes = (pod: Pod): boolean => !isFinished(pod) || isBeingDeleted(pod);
 
 /** The CSI drivers that a Node needs to mount or unmount volumes, each with the Pods that use these volumes. */
-export function driversWanted(
+export function driversNeeded(
   { metadata: { name: node } }: Node,
   csiNode: CSINode | undefined,
   { get, list }: Pick<Reader<typeof Pod | typeof PersistentVolumeClaim | typeof PersistentVolume>, 'get' | 'list'>,
 ): ReadonlyMap<string, readonly Pod[]> {
-  const wanted = new Map<string, Pod[]>();
+  const drivers = new Map<string, Pod[]>();
   for (const pod of list(Pod, { node }).filter(needsVolumes)) {
     const { namespace } = pod.metadata;
     const claimed = claimsOf(pod).flatMap(({ claim: name }) => {
@@ -46,9 +46,9 @@ export function driversWanted(
     });
     const sources: readonly VolumeSource[] = [...claimed, ...(pod.spec?.volumes ?? [])];
     for (const driver of new Set(sources.flatMap(source => csiDriverOf(source, csiNode) ?? [])))
-      wanted.set(driver, [...(wanted.get(driver) ?? []), pod]);
+      drivers.set(driver, [...(drivers.get(driver) ?? []), pod]);
   }
-  return wanted;
+  return drivers;
 }
 
 /**
@@ -83,12 +83,11 @@ export function hasProvisioner(
   if (get(CSIDriver, { name: driver })) return true;
   const short = driver.includes('/') ? driver.split('/').at(-1) : driver.split('.').find(part => !common.has(part));
   if (!short) return false;
-  const calledAfter = new RegExp(`(^|[-/])${short.replace(/[^a-z0-9]/gi, '\\$&')}([-:@]|$)`);
+  const namedAfter = new RegExp(`(^|[-/])${short.replace(/[^a-z0-9]/gi, '\\$&')}([-:@]|$)`);
   return derive(livePods).some(
     ({ metadata, spec }) =>
-      [metadata.name, ...(spec?.containers ?? []).map(({ image = '' }) => image)].some(name =>
-        calledAfter.test(name),
-      ) || mentions(spec, driver),
+      [metadata.name, ...(spec?.containers ?? []).map(({ image = '' }) => image)].some(name => namedAfter.test(name)) ||
+      mentions(spec, driver),
   );
 }
 
@@ -98,21 +97,20 @@ const livePods = ({ list }: Reader<typeof Pod>): readonly Pod[] => list(Pod).fil
 /**
  * Since when a driver has been missing on a Node (RFC 3339). Undefined: unknown.
  *
- * The driver has been missing since the first Pod came, or since the kubelet last wrote its list of drivers. The later
- * time counts. If there are no managed fields, the time of that write is unknown. The oldest Pod that still waits to
- * start then gives the time.
+ * The later of two times counts: when the first Pod was scheduled, and when the kubelet last wrote its list of drivers.
+ * Without managedFields, the time of that write is unknown. The oldest Pending Pod then gives the time.
  */
 export function missingSince(node: Node, csiNode: CSINode | undefined, pods: readonly Pod[]): string | undefined {
-  const came = pods.map(cameAt).toSorted()[0];
-  if (!csiNode) return later(condition(node, 'Ready')?.lastTransitionTime, came);
-  if (csiNode.metadata.managedFields?.length) return later(lastWritten(csiNode.metadata, 'spec'), came);
+  const first = pods.map(scheduledAt).toSorted()[0];
+  if (!csiNode) return later(condition(node, 'Ready')?.lastTransitionTime, first);
+  if (csiNode.metadata.managedFields?.length) return later(lastWritten(csiNode.metadata, 'spec'), first);
   return pods
     .filter(({ status }) => status?.phase === 'Pending')
-    .map(cameAt)
+    .map(scheduledAt)
     .toSorted()[0];
 }
 
-const cameAt = (pod: Pod): string | undefined =>
+const scheduledAt = (pod: Pod): string | undefined =>
   condition(pod, 'PodScheduled')?.lastTransitionTime ?? pod.status?.startTime ?? pod.metadata.creationTimestamp;
 
 /** The Pods of a driver on a Node, and the DaemonSets of the driver. Their specs must name the driver. */

@@ -3,7 +3,7 @@ import { claimUsers, defineCheck, isBeingDeleted, type Reader, storageClassOf, t
 
 export default defineCheck({
   version: 1,
-  title: 'Every claim without a class gets the only default StorageClass',
+  title: 'Every PersistentVolumeClaim without a class gets the only default StorageClass',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/storage/storage-classes/#default-storageclass',
@@ -14,21 +14,21 @@ export default defineCheck({
   grace: '1m',
   messages: {
     noDefault: {
-      text: 'names no StorageClass, and no class is the default',
+      text: 'has no storageClassName, and there is no default StorageClass',
       severity: 'high',
       repair:
         'kubectl annotate storageclass NAME storageclass.kubernetes.io/is-default-class=true  # the claim then gets this class',
     },
     noDefaultUnused: {
-      text: 'names no StorageClass, and no class is the default; no Pod uses the claim yet',
+      text: 'has no storageClassName, and there is no default StorageClass. No Pod uses it yet',
       repair:
         'kubectl annotate storageclass NAME storageclass.kubernetes.io/is-default-class=true  # the claim then gets this class',
     },
     overruled: {
-      text: 'is marked as default, and claims without a class get {winner}, which is marked too',
+      text: 'is marked as default, but PersistentVolumeClaims get {winner}, which is also a default StorageClass',
       severity: 'low',
       repair:
-        'kubectl annotate storageclass {object.name} storageclass.kubernetes.io/is-default-class=false --overwrite  # or do that with {winner}',
+        'kubectl annotate storageclass {object.name} storageclass.kubernetes.io/is-default-class=false --overwrite  # or unmark {winner} instead',
     },
   },
 
@@ -42,8 +42,8 @@ export default defineCheck({
     }
     const { phase = 'Pending' } = subject.status ?? {};
     if (phase !== 'Pending') return skip(`is ${phase}`);
-    if (storageClassOf(subject) !== undefined) return skip('names its class');
-    if (subject.spec?.volumeName) return skip('names its volume');
+    if (storageClassOf(subject) !== undefined) return skip('has a storageClassName');
+    if (subject.spec?.volumeName) return skip('has a volumeName');
     if (winner) return;
     report(
       'noDefault',

@@ -6,13 +6,21 @@ const on = 'PersistentVolumeClaim shop/data';
 export default defineContract(check, {
   pass: ['pass-one-default'],
   fail: {
-    'fail-no-default': [{ on, message: 'noDefault', text: 'names no StorageClass, and no class is the default' }],
-    'fail-claim-alone': [{ on, message: 'noDefaultUnused' }],
+    'fail-no-default': [
+      { on, message: 'noDefault', text: 'has no storageClassName, and there is no default StorageClass' },
+    ],
+    'fail-claim-alone': [
+      {
+        on,
+        message: 'noDefaultUnused',
+        text: 'has no storageClassName, and there is no default StorageClass. No Pod uses it yet',
+      },
+    ],
     'fail-two-defaults': [
       {
         on: 'StorageClass old',
         message: 'overruled',
-        text: 'is marked as default, and claims without a class get new, which is marked too',
+        text: 'is marked as default, but PersistentVolumeClaims get recent, which is also a default StorageClass',
       },
     ],
     'fail-two-defaults-of-one-age': [{ on: 'StorageClass b', message: 'overruled' }],

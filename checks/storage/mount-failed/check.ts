@@ -1,11 +1,11 @@
 import { EventsOf } from 'kubefault/documents';
 import { PersistentVolumeClaim, Pod, VolumeAttachment } from 'kubefault/resources';
 import { defineCheck, formatEvent, isSetUp, plural, toRef } from 'kubefault/sdk';
-import { excludedBy, failedMounts, problemOfMount, storageBehind, tellingMount } from './facts.ts';
+import { causeOfWait, excludedBy, failedMounts, problemOfMount, storageBehind } from './facts.ts';
 
 export default defineCheck({
   version: 2,
-  title: 'Every volume of a Pod that is to start can be mounted',
+  title: 'No Pod is stuck in ContainerCreating with FailedMount events',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/',
@@ -15,13 +15,13 @@ export default defineCheck({
   enriches: [PersistentVolumeClaim, VolumeAttachment],
   grace: '1m',
   options: {
-    window: { description: 'How far Events are looked back at', type: 'string', format: 'duration', default: '15m' },
-    minCount: { description: 'Failed attempts that count', type: 'integer', minimum: 1, default: 3 },
+    window: { description: 'Older events do not count', type: 'string', format: 'duration', default: '15m' },
+    minCount: { description: 'Minimum number of failed mounts', type: 'integer', minimum: 1, default: 3 },
   },
   messages: {
     notMounted: {
-      text: 'does not start, because {volumes} cannot be mounted: {problem} ({attempts})',
-      repair: 'kubectl describe pod {pod} -n {object.namespace}  # its last events name what to create or repair',
+      text: 'cannot start: FailedMount for {volumes}: {problem} ({attempts})',
+      repair: 'kubectl describe pod {pod} -n {object.namespace}  # its last events show what to create or repair',
     },
   },
   causedBy: {
@@ -41,7 +41,7 @@ export default defineCheck({
     const recent = events.filter(({ last }) => last === undefined || !older(last, options.window));
     const attempts = recent.reduce((sum, { count }) => sum + count, 0);
     if (attempts < options.minCount) return;
-    const { since, volumes, message } = tellingMount(pod, events, recent);
+    const { since, volumes, message } = causeOfWait(pod, events, recent);
     const data = {
       volumes: volumes.length > 0 ? `volume ${volumes.slice(0, 5).join(', ')}` : 'one of its volumes',
       problem: problemOfMount(message),

@@ -20,14 +20,14 @@ export default defineContract(check, {
       {
         on,
         message: 'notMounted',
-        text: 'does not start, because volume settings cannot be mounted: the ConfigMap, or a key of it, does not exist (8 failures)',
+        text: 'cannot start: FailedMount for volume settings: the ConfigMap or one of its keys was not found (8 failures)',
       },
     ],
     'fail-host-path': [
       {
         on,
         message: 'notMounted',
-        text: 'does not start, because volume etcd-certs cannot be mounted: the path on the Node is missing, or of another kind (8 failures)',
+        text: 'cannot start: FailedMount for volume etcd-certs: hostPath type check failed: the path is missing or has another type (8 failures)',
       },
     ],
     'fail-static-pod': [{ on, message: 'notMounted' }],
@@ -35,49 +35,88 @@ export default defineContract(check, {
       {
         on,
         message: 'notMounted',
-        text: 'does not start, because volume pv-1 cannot be mounted: its CSI driver is not registered on the Node (8 failures)',
+        text: 'cannot start: FailedMount for volume pv-1: its CSI driver is not registered on the Node (8 failures)',
       },
     ],
     'fail-timeout-only': [
       {
         on,
         message: 'notMounted',
-        text: 'does not start, because volume data cannot be mounted: it was not there in time (3 failures)',
+        text: 'cannot start: FailedMount for volume data: timed out waiting for the volume (3 failures)',
       },
     ],
     'fail-timeout-beside-the-cause': [
       {
         on,
         message: 'notMounted',
-        text: 'does not start, because volume settings cannot be mounted: the ConfigMap, or a key of it, does not exist (10 failures)',
+        text: 'cannot start: FailedMount for volume settings: the ConfigMap or one of its keys was not found (10 failures)',
       },
     ],
     'fail-cause-told-before-the-window': [
       {
         on,
         message: 'notMounted',
-        text: 'does not start, because volume etcd-certs cannot be mounted: the path on the Node is missing, or of another kind (25 failures)',
+        text: 'cannot start: FailedMount for volume etcd-certs: hostPath type check failed: the path is missing or has another type (25 failures)',
       },
     ],
-    'fail-nfs': [{ on, message: 'notMounted' }],
-    'fail-unknown-message': [{ on, message: 'notMounted' }],
+    'fail-nfs': [
+      {
+        on,
+        message: 'notMounted',
+        text: 'cannot start: FailedMount for volume share: mount failed (check the server, the export, and the client tools on the Node) (8 failures)',
+        evidence: [
+          'on Node worker-1',
+          '2026-01-01T11:59:00Z FailedMount: MountVolume.SetUp failed for volume "share" : mount failed: exit status 32 Output: mount: bad option; need a helper program',
+        ],
+      },
+    ],
+    'fail-unknown-message': [
+      {
+        on,
+        message: 'notMounted',
+        text: 'cannot start: FailedMount for volume pv-1: MountVolume.SetUp failed for volume "pv-1" : rpc error: code = Internal desc = disk is grumpy (8 failures)',
+      },
+    ],
     'fail-series': [{ on, message: 'notMounted' }],
     'fail-block-device': [{ on, message: 'notMounted' }],
     'fail-no-status-yet': [{ on, message: 'notMounted' }],
     'fail-after-reboot': [{ on, message: 'notMounted' }],
     'fail-fewer-allowed': [{ on, message: 'notMounted' }],
     'fail-host-path-missing': [{ on: 'Deployment host-path-missing/backup', message: 'notMounted' }],
+    'fail-waited-before-the-timeout': [{ on, message: 'notMounted' }],
+    'fail-old-cause-names-persistent-volume': [
+      {
+        on,
+        message: 'notMounted',
+        text: 'cannot start: FailedMount for volume pv-1: its filesystem has the wrong type or a bad superblock (3 failures)',
+      },
+    ],
+    'fail-event-without-time': [
+      {
+        on,
+        message: 'notMounted',
+        text: 'cannot start: FailedMount for one of its volumes: device is busy (3 failures)',
+      },
+    ],
   },
   notApplicable: ['na-finished', 'na-being-deleted', 'na-pod-alone'],
-  inconclusive: ['inconclusive-failing-since-just-now', 'inconclusive-events-not-recorded'],
+  inconclusive: [
+    'inconclusive-failing-since-just-now',
+    'inconclusive-events-not-recorded',
+    'inconclusive-timeout-within-grace',
+  ],
   healthyWithout: {
-    'Pod metadata.annotations.**': 'a Pod that mirrors nothing has events under its own id',
+    'Pod metadata.annotations.**': 'the events of a Pod that is not a mirror Pod have its own uid',
     'Pod spec.nodeName': 'a Pod without a Node mounts nothing yet',
-    'Document json.items[]': 'without the Event the kubelet has told of no failure',
+    'Document json.items[]': 'without the Event, the kubelet has reported no failure',
     'Document json.items[].reason': 'an Event of another reason is about something else',
     'Document json.items[].count': 'an Event without a count happened once',
     'Document json.items[].series': 'an Event without a series happened once',
     'Document json.items[].series.count': 'an Event without a count happened once',
   },
-  options: { 'fail-fewer-allowed': { minCount: 2 } },
+  options: {
+    'fail-fewer-allowed': { minCount: 2 },
+    'fail-waited-before-the-timeout': { grace: '5m' },
+    'inconclusive-timeout-within-grace': { grace: '5m' },
+  },
 });

@@ -22,14 +22,14 @@ interface FailedMount extends StartFailure {
 const reasons = ['FailedMount', 'FailedMapVolume', 'FailedUnMount'];
 
 /** Milliseconds that the kubelet waits for the volumes of a Pod before it writes the summary. */
-const patience = 123_000;
+const mountTimeout = 123_000;
 
 /** The failed mounts of a Pod since a container last started, oldest first. */
 export const failedMounts = (pod: Pod, events: readonly Event[]): readonly FailedMount[] =>
   startFailures(pod, events, reasons).map(failure => {
     const named = volumesIn(failure.message);
     const { first } = failure;
-    return { ...failure, first: named.isTimeout && first ? shifted(first, -patience) : first, ...named };
+    return { ...failure, first: named.isTimeout && first ? shifted(first, -mountTimeout) : first, ...named };
   });
 
 function volumesIn(message: string): Pick<FailedMount, 'volumes' | 'isTimeout'> {
@@ -49,40 +49,40 @@ const causes = [
 ] as const;
 
 /**
- * Problems in plain words. The first row whose pattern matches the message wins. `cause` is the check that may explain
+ * Known problems. The first row whose pattern matches the message wins. `cause` is the check that may explain
  * the problem.
  *
- * A denied NFS mount also ends with status 32. So the row for denied access comes before the row for status 32.
+ * A denied NFS mount also exits with status 32. So the row for denied access comes before the row for status 32.
  */
 const problems: readonly (readonly [pattern: RegExp, words: string, cause?: (typeof causes)[number]])[] = [
   [
     /configmap "?[^"]*"? not found|configmap references non-existent/i,
-    'the ConfigMap, or a key of it, does not exist',
+    'the ConfigMap or one of its keys was not found',
     'config/configmap-reference-broken',
   ],
   [
     /secret "?[^"]*"? not found|secret references non-existent/i,
-    'the Secret, or a key of it, does not exist',
+    'the Secret or one of its keys was not found',
     'config/secret-reference-broken',
   ],
-  [/hostPath type check failed/i, 'the path on the Node is missing, or of another kind'],
+  [/hostPath type check failed/i, 'hostPath type check failed: the path is missing or has another type'],
   [
     /not found in the list of registered CSI drivers/i,
     'its CSI driver is not registered on the Node',
     'storage/csi-driver-not-registered',
   ],
-  [/no space left/i, 'the disk of the Node is full', 'node/disk-pressure'],
-  [/wrong fs type|bad superblock|can't read superblock/i, 'its file system is of another type, or damaged'],
-  [/permission denied|access denied/i, 'access to it is denied'],
-  [/no such host|name or service not known|failed to resolve/i, 'the name of its server does not resolve'],
-  [/connection refused|no route to host|connection timed out/i, 'its server cannot be reached'],
-  [/exit status 32|mount failed/i, 'the mount command fails (server, export, or tools that are missing on the Node)'],
-  [timeout, 'it was not there in time'],
+  [/no space left/i, 'no space left on the disk of the Node', 'node/disk-pressure'],
+  [/wrong fs type|bad superblock|can't read superblock/i, 'its filesystem has the wrong type or a bad superblock'],
+  [/permission denied|access denied/i, 'permission denied'],
+  [/no such host|name or service not known|failed to resolve/i, 'the hostname of its server does not resolve'],
+  [/connection refused|no route to host|connection timed out/i, 'its server is unreachable'],
+  [/exit status 32|mount failed/i, 'mount failed (check the server, the export, and the client tools on the Node)'],
+  [timeout, 'timed out waiting for the volume'],
 ];
 
-/** Says in plain words why a mount failed. An unknown message is quoted. */
+/** Describes why a mount failed. An unknown message is quoted. */
 export const problemOfMount = (message: string): string =>
-  problems.find(([pattern]) => pattern.test(message))?.[1] ?? (excerpt(message, 150) || 'the kubelet says no more');
+  problems.find(([pattern]) => pattern.test(message))?.[1] ?? (excerpt(message, 150) || 'the kubelet gives no reason');
 
 /** The checks that cannot explain a message, because it names another problem. A timeout can have any cause. */
 export function excludedBy(message: string): readonly string[] {
@@ -121,7 +121,7 @@ export function storageBehind(
  * the cause. If all `recent` failures are summaries, an older failure about a volume that is still missing names the
  * cause.
  */
-export function tellingMount(
+export function causeOfWait(
   pod: Pod,
   all: readonly FailedMount[],
   recent: readonly FailedMount[],
@@ -132,11 +132,11 @@ export function tellingMount(
   const lacksClaim = claimsOf(pod).some(({ volume }) => missing.has(volume));
   const isMissing = ({ volumes }: FailedMount): boolean =>
     volumes.some(name => missing.has(name) || (lacksClaim && !names.has(name)));
-  const telling =
+  const cause =
     recent.findLast(({ isTimeout }) => !isTimeout) ?? all.findLast(mount => !mount.isTimeout && isMissing(mount));
-  const since = [...recent, ...(telling ? [telling] : [])].flatMap(({ first }) => first ?? []);
+  const since = [...recent, ...(cause ? [cause] : [])].flatMap(({ first }) => first ?? []);
   return {
     since: earliest(since),
-    ...(telling ?? recent.at(-1) ?? { volumes: [], message: '' }),
+    ...(cause ?? recent.at(-1) ?? { volumes: [], message: '' }),
   };
 }

@@ -3,7 +3,7 @@ import { claimsOf, condition, defineCheck, isLive, isSetUp, toRef } from 'kubefa
 
 export default defineCheck({
   version: 1,
-  title: 'No Pod waits for a CSI volume that is attached to another Node',
+  title: 'No Pod waits for a CSI volume because of a Multi-Attach error',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes',
@@ -14,12 +14,12 @@ export default defineCheck({
   grace: '2m',
   messages: {
     attached: {
-      text: 'waits for volume {volume}, which is still attached to Node {holder}',
+      text: 'has a Multi-Attach error: volume {volume} is still attached to Node {holder}',
       repair:
         'kubectl taint node {holder} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute  # only if the machine is off',
     },
     inUse: {
-      text: 'waits for volume {volume}, which Pod {user} uses on Node {holder}',
+      text: 'has a Multi-Attach error: volume {volume} is used by Pod {user} on Node {holder}',
       repair:
         'kubectl delete pod {user} -n {object.namespace}  # a Deployment with such a volume needs the strategy Recreate',
     },
@@ -30,7 +30,7 @@ export default defineCheck({
     'workload/stuck-terminating': 'related',
   },
 
-  // The event about this problem is written only once, and is gone after an hour. So the attachments decide.
+  // The FailedAttachVolume event is written only once, and expires after an hour. So the VolumeAttachments decide.
   examine(pod, { get, list, report, skip }) {
     const { namespace = '' } = pod.metadata;
     const node = pod.spec?.nodeName;
@@ -40,7 +40,7 @@ export default defineCheck({
       const volume = get(PersistentVolumeClaim, { namespace, name: claim })?.spec?.volumeName;
       const attachments = list(VolumeAttachment).filter(({ spec }) => spec?.source?.persistentVolumeName === volume);
       const elsewhere = attachments.find(({ spec }) => spec?.nodeName !== node);
-      // If the volume is also being attached to the Node of this Pod, it is no longer refused.
+      // If the volume is also being attached to the Node of this Pod, the conflict is over.
       if (!volume || !elsewhere || attachments.some(({ spec }) => spec?.nodeName === node)) continue;
       const modes = get(PersistentVolume, { name: volume })?.spec?.accessModes ?? [];
       if (modes.some(mode => mode === 'ReadWriteMany' || mode === 'ReadOnlyMany')) continue;
@@ -71,9 +71,9 @@ export default defineCheck({
       for (const { metadata, spec } of list(VolumeAttachment))
         if (volume && spec?.source?.persistentVolumeName === volume) {
           const node = get(Node, { name: spec.nodeName ?? '' });
-          const state = node ? `is Ready ${condition(node, 'Ready')?.status ?? 'unknown'}` : 'does not exist';
-          const detaching = metadata.deletionTimestamp ? `, is being detached since ${metadata.deletionTimestamp}` : '';
-          yield `${volume} is attached to ${spec.nodeName}${detaching}; the Node ${state}`;
+          const state = node ? `has Ready=${condition(node, 'Ready')?.status ?? 'unknown'}` : 'does not exist';
+          const detaching = metadata.deletionTimestamp ? `, detaching since ${metadata.deletionTimestamp}` : '';
+          yield `${volume} is attached to ${spec.nodeName}${detaching}. The Node ${state}`;
         }
     }
   },

@@ -7,10 +7,15 @@ export default defineContract(check, {
   pass: ['pass-volume-can-be-shared', 'pass-attached-here', 'pass-runs', 'pass-attached-nowhere'],
   fail: {
     'fail-node-lost': [
-      { on, message: 'attached', text: 'waits for volume pv-1, which is still attached to Node worker-1' },
+      {
+        on,
+        message: 'attached',
+        text: 'has a Multi-Attach error: volume pv-1 is still attached to Node worker-1',
+        evidence: ['pv-1 is attached to worker-1. The Node has Ready=Unknown'],
+      },
     ],
     'fail-used-by-other-pod': [
-      { on, message: 'inUse', text: 'waits for volume pv-1, which Pod db-0 uses on Node worker-1' },
+      { on, message: 'inUse', text: 'has a Multi-Attach error: volume pv-1 is used by Pod db-0 on Node worker-1' },
     ],
   },
   notApplicable: ['na-pod-alone', 'na-being-deleted'],
@@ -21,5 +26,5 @@ export default defineContract(check, {
     'PersistentVolumeClaim spec.volumeName': 'a claim without a volume has nothing to attach',
     'VolumeAttachment spec.(source.persistentVolumeName)': 'the attachment is for another volume',
   },
-  noScenario: 'The clusters of the scenarios have no CSI driver, so none of their volumes is ever attached to a Node.',
+  noScenario: 'The test clusters have no CSI driver, so none of their volumes is ever attached to a Node.',
 });

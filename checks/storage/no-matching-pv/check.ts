@@ -1,13 +1,13 @@
 import { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from 'kubefault/resources';
 import { claimUsers, defineCheck, storageClassOf, toRef } from 'kubefault/sdk';
-import { isReservedFor, misfit, wishesOf } from './facts.ts';
+import { isReservedFor, mismatch, requestOf } from './facts.ts';
 
 /** The provisioner of a class whose volumes an administrator creates. */
 const noProvisioner = 'kubernetes.io/no-provisioner';
 
 export default defineCheck({
   version: 1,
-  title: 'Every claim that needs an existing PersistentVolume finds one that fits',
+  title: 'Every PersistentVolumeClaim without a provisioner has a matching PersistentVolume',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/storage/persistent-volumes/#binding',
@@ -16,13 +16,13 @@ export default defineCheck({
   reads: [StorageClass, PersistentVolume, Pod],
   grace: '2m',
   messages: {
-    noVolume: 'finds no PersistentVolume that fits: {why}',
+    noVolume: 'is Pending, and no PersistentVolume matches: {why}',
     noVolumeUnused: {
-      text: 'finds no PersistentVolume that fits, and no Pod uses the claim yet: {why}',
+      text: 'is Pending and unused, and no PersistentVolume matches: {why}',
       severity: 'medium',
     },
   },
-  repair: 'kubectl get pv  # create a volume with {wishes}, or create the claim again with other values',
+  repair: 'kubectl get pv  # create a PersistentVolume with {wishes}, or recreate the claim with other values',
   causedBy: { 'storage/pv-not-reclaimed': 'related' },
 
   examine(claim, { derive, get, list, report, skip }) {
@@ -41,21 +41,21 @@ export default defineCheck({
         ? volume.metadata.name === volumeName
         : (storageClassOf(volume) ?? '') === name || isReservedFor(volume, claim),
     );
-    if (volumes.some(volume => !misfit(volume, claim))) return;
+    if (volumes.some(volume => !mismatch(volume, claim))) return;
     if (name && !storageClass && !volumes.some(({ status }) => status?.phase === 'Available'))
-      return skip('names a StorageClass that does not exist');
+      return skip('references a StorageClass that does not exist');
     // Before a first Pod exists, nobody needs the volume. A local volume may be created until then.
     const waitsForPod = !volumeName && storageClass?.volumeBindingMode === 'WaitForFirstConsumer';
     if (waitsForPod && derive(claimUsers).of(claim).length === 0) return;
 
-    const misfits = volumes.slice(0, 3).map(volume => `${volume.metadata.name} ${misfit(volume, claim)}`);
-    if (volumes.length > 3) misfits.push(`${volumes.length - 3} more`);
+    const reasons = volumes.slice(0, 3).map(volume => `${volume.metadata.name} ${mismatch(volume, claim)}`);
+    if (volumes.length > 3) reasons.push(`${volumes.length - 3} more`);
     const none = volumeName
       ? `${volumeName} does not exist`
       : `there is none ${name ? `of class ${name}` : 'without a class'}`;
-    const { size, accessModes, volumeMode } = wishesOf(claim);
+    const { size, accessModes, volumeMode } = requestOf(claim);
     const wishes = [...(volumeName ? [`name ${volumeName}`] : []), name ? `class ${name}` : 'no class', size];
-    const data = { why: misfits.join('; ') || none, wishes: [...wishes, ...accessModes, volumeMode].join(', ') };
+    const data = { why: reasons.join('; ') || none, wishes: [...wishes, ...accessModes, volumeMode].join(', ') };
     report('noVolume', data, {
       since: claim.metadata.creationTimestamp,
       related: volumes.slice(0, 20).map(toRef),

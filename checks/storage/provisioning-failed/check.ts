@@ -4,7 +4,7 @@ import { awaitsVolume, claimUsers, defineCheck, eventTimes, excerpt, storageClas
 
 export default defineCheck({
   version: 1,
-  title: 'Every claim that waits for a new volume gets the volume from its provisioner',
+  title: 'No PersistentVolumeClaim is Pending because its provisioner fails',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/storage/dynamic-provisioning/',
@@ -14,27 +14,27 @@ export default defineCheck({
   documents: [EventsOf],
   grace: '1m',
   options: {
-    window: { description: 'How far Events are looked back at', type: 'string', format: 'duration', default: '30m' },
+    window: { description: 'Older events do not count', type: 'string', format: 'duration', default: '30m' },
     patience: {
-      description: 'How long a provisioner may take without a word',
+      description: 'How long a provisioner may take without reporting an error',
       type: 'string',
       format: 'duration',
       default: '10m',
     },
   },
   messages: {
-    refused: 'gets no volume from provisioner {provisioner}: {problem}',
+    refused: 'is Pending with ProvisioningFailed from {provisioner}: {problem}',
     refusedUnused: {
-      text: 'gets no volume from provisioner {provisioner}, and no Pod uses the claim yet: {problem}',
+      text: 'is Pending and unused, with ProvisioningFailed from {provisioner}: {problem}',
       severity: 'medium',
     },
     unanswered: {
-      text: 'has waited for provisioner {provisioner} since {since}, and the provisioner reports nothing',
+      text: 'is Pending since {since} (ExternalProvisioning), and provisioner {provisioner} reports nothing',
       repair: 'kubectl get pods -A  # start or repair the Pods of provisioner {provisioner}',
     },
   },
   repair:
-    'kubectl describe storageclass {storageClass}  # correct what the message names, or read the log of the provisioner',
+    'kubectl describe storageclass {storageClass}  # correct the reported error, or read the log of the provisioner',
   causedBy: { 'storage/csi-driver-not-registered': 'reference' },
 
   examine(claim, { cannotTell, derive, get, older, options, read, report, skip }) {
@@ -44,7 +44,7 @@ export default defineCheck({
     const name = storageClassOf(claim) ?? '';
     const storageClass = name ? get(StorageClass, { name }) : undefined;
     if (!storageClass) return skip('has no StorageClass that could create a volume');
-    // If a provisioner finds no room near the chosen Node, the claim waits for the scheduler again.
+    // If a provisioner has no capacity near the selected Node, the claim waits for the scheduler again.
     if (!awaitsVolume(claim, storageClass) && derive(claimUsers).of(claim).length === 0)
       return skip('waits for its first Pod');
     const events = read(EventsOf, toRef(claim))
@@ -60,7 +60,7 @@ export default defineCheck({
 
     const refusal = events.findLast(({ reason }) => reason === 'ProvisioningFailed');
     if (refusal) {
-      const data = { provisioner, problem: excerpt(refusal.message) || 'it gives no reason', storageClass: name };
+      const data = { provisioner, problem: excerpt(refusal.message) || 'no reason given', storageClass: name };
       return report('refused', data, {
         since: refusal.first ?? refusal.last,
         related,
@@ -72,7 +72,7 @@ export default defineCheck({
     const wait = events.find(({ reason }) => reason === 'ExternalProvisioning');
     if (!wait) return;
     const since = wait.first;
-    if (since === undefined) return cannotTell('its events do not say since when it waits');
+    if (since === undefined) return cannotTell('its ExternalProvisioning event has no time');
     if (older(since, options.patience)) report('unanswered', { provisioner, since }, { since, related });
   },
 

@@ -16,7 +16,11 @@ export default defineContract(check, {
       {
         on,
         message: 'refused',
-        text: 'gets no volume from provisioner disk.example.com: failed to provision volume: rpc error: code = ResourceExhausted desc = quota exceeded',
+        text: 'is Pending with ProvisioningFailed from disk.example.com: failed to provision volume: rpc error: code = ResourceExhausted desc = quota exceeded',
+        evidence: [
+          '2026-01-01T11:59:00Z ProvisioningFailed: failed to provision volume: rpc error: code = ResourceExhausted desc = quota exceeded',
+          '2026-01-01T11:59:00Z ExternalProvisioning: Waiting for a volume to be created',
+        ],
       },
     ],
     'fail-unused': [{ on, message: 'refusedUnused' }],
@@ -26,17 +30,24 @@ export default defineContract(check, {
       {
         on,
         message: 'unanswered',
-        text: 'has waited for provisioner disk.example.com since 2026-01-01T11:20:00Z, and the provisioner reports nothing',
+        text: 'is Pending since 2026-01-01T11:49:59Z (ExternalProvisioning), and provisioner disk.example.com reports nothing',
       },
     ],
     'fail-less-patience': [{ on, message: 'unanswered' }],
+    'fail-latest-of-several-events': [
+      {
+        on,
+        message: 'refusedUnused',
+        text: 'is Pending and unused, with ProvisioningFailed from disk.example.com: quota exceeded',
+      },
+    ],
   },
   notApplicable: ['na-volume-named', 'na-waits-for-first-pod', 'na-claim-alone', 'na-being-deleted'],
   inconclusive: ['inconclusive-refused-just-now', 'inconclusive-events-not-recorded'],
   healthyWithout: {
     'PersistentVolumeClaim spec.storageClassName': 'a claim without a class has no provisioner',
     'Pod spec.volumes.**': 'a claim of this class waits for its first Pod',
-    'Document json.items[]': 'without the Event nobody has reported a problem',
+    'Document json.items[]': 'without the Event, no problem was reported',
     'Document json.items[].reason': 'an Event of another reason is about something else',
   },
   options: { 'fail-less-patience': { patience: '2m' } },

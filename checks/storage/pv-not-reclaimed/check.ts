@@ -4,7 +4,7 @@ import { defineCheck, excerpt, formatEvent, lastManaged, toRef } from 'kubefault
 
 export default defineCheck({
   version: 1,
-  title: 'No PersistentVolume is left over from a deleted claim',
+  title: 'No PersistentVolume stays Released or Failed',
   severity: 'low',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/storage/persistent-volumes/#reclaiming',
@@ -13,7 +13,7 @@ export default defineCheck({
   grace: '30m',
   options: {
     retainAge: {
-      description: 'How long a volume with the policy Retain may be kept after its claim was deleted',
+      description: 'How long a PersistentVolume with the reclaim policy Retain may stay Released',
       type: 'string',
       format: 'duration',
       default: '168h',
@@ -21,18 +21,18 @@ export default defineCheck({
   },
   messages: {
     failed: {
-      text: 'could not be reclaimed from the deleted claim {claim}: {problem}',
+      text: 'is Failed, and was not reclaimed from the deleted PersistentVolumeClaim {claim}: {problem}',
       severity: 'medium',
       repair:
-        'kubectl describe pv {object.name}  # repair what the message names, or delete the disk and the volume by hand',
+        'kubectl describe pv {object.name}  # repair the reported error, or delete the disk and the volume by hand',
     },
     notDeleted: {
-      text: 'has the policy {policy}, and is still there after its claim {claim} was deleted',
+      text: 'is still Released from the deleted PersistentVolumeClaim {claim}, despite reclaim policy {policy}',
       severity: 'medium',
-      repair: 'kubectl describe pv {object.name}  # its events and finalizers name who has to delete the disk',
+      repair: 'kubectl describe pv {object.name}  # its events and finalizers show what has to delete the disk',
     },
     kept: {
-      text: 'has been kept since its claim {claim} was deleted, and no claim can get it',
+      text: 'is Released and retained since PersistentVolumeClaim {claim} was deleted, so it cannot be bound',
       repair: 'kubectl delete pv {object.name}  # save its data first; then delete the disk as well',
     },
   },
@@ -48,7 +48,7 @@ export default defineCheck({
       return report('failed', { claim, problem: excerpt(message) || 'its status gives no reason' }, { since });
     const { persistentVolumeReclaimPolicy: policy = 'Retain' } = spec ?? {};
     if (policy !== 'Retain') return report('notDeleted', { claim, policy }, { since });
-    if (since === undefined) return cannotTell('it does not say since when it is Released');
+    if (since === undefined) return cannotTell('does not report since when it is Released');
     if (older(since, options.retainAge)) report('kept', { claim }, { since });
   },
 

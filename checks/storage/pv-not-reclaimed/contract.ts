@@ -4,17 +4,30 @@ import check from './check.ts';
 const on = 'PersistentVolume pv-1';
 
 export default defineContract(check, {
-  pass: ['pass-kept-for-a-day', 'pass-bound'],
+  pass: ['pass-within-retain-age', 'pass-bound'],
   fail: {
     'fail-disk-not-deleted': [
       {
         on,
         message: 'failed',
-        text: 'could not be reclaimed from the deleted claim shop/data: disk is still in use',
+        text: 'is Failed, and was not reclaimed from the deleted PersistentVolumeClaim shop/data: disk is still in use',
+        evidence: ['2026-01-01T11:59:00Z VolumeFailedDelete: disk is still in use'],
       },
     ],
-    'fail-policy-delete': [{ on, message: 'notDeleted' }],
-    'fail-forgotten': [{ on, message: 'kept' }],
+    'fail-policy-delete': [
+      {
+        on,
+        message: 'notDeleted',
+        text: 'is still Released from the deleted PersistentVolumeClaim shop/data, despite reclaim policy Delete',
+      },
+    ],
+    'fail-forgotten': [
+      {
+        on,
+        message: 'kept',
+        text: 'is Released and retained since PersistentVolumeClaim shop/data was deleted, so it cannot be bound',
+      },
+    ],
     'fail-time-of-last-write': [{ on, message: 'kept' }],
     'fail-kept-for-two-hours': [{ on, message: 'kept' }],
   },

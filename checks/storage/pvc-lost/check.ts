@@ -3,7 +3,7 @@ import { claimUsers, defineCheck, lastWritten, toRef } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every bound claim still has its PersistentVolume',
+  title: 'No PersistentVolumeClaim is Lost or misbound',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/storage/persistent-volumes/#binding',
@@ -15,15 +15,15 @@ export default defineCheck({
   grace: '1m',
   messages: { lost: 'has lost its PersistentVolume: {why}' },
   repair:
-    'Create PersistentVolume {volume} again with the same disk, and with this claim in claimRef. Or restore a backup into a new claim.',
+    'Recreate PersistentVolume {volume} with the same disk, and with this PersistentVolumeClaim in claimRef. Or restore a backup into a new PersistentVolumeClaim.',
   causedBy: { 'maintenance/etcd-revision-regression': 'cluster-wide' },
 
   examine(claim, { cannotTell, get, report, skip }) {
     const { phase } = claim.status ?? {};
     if (phase === undefined) return cannotTell('its phase is not reported');
-    if (phase !== 'Bound' && phase !== 'Lost') return skip('has never had a volume');
+    if (phase !== 'Bound' && phase !== 'Lost') return skip('was never Bound');
     const { volumeName: name } = claim.spec ?? {};
-    const why = name ? problemOf(claim, get(PersistentVolume, { name })) : 'it no longer says which';
+    const why = name ? problemOf(claim, get(PersistentVolume, { name })) : 'volumeName is empty';
     if (!why && phase === 'Bound') return;
     const data = { volume: name || 'NAME', why: why ?? `its phase is Lost, although ${name} exists` };
     report('lost', data, {
@@ -33,7 +33,7 @@ export default defineCheck({
   },
 });
 
-/** Why a volume does not belong to a claim. Undefined: it belongs to the claim, or to nobody and will be bound again. */
+/** Why a volume does not belong to a claim. Undefined: it does, or it has no claimRef and will be bound again. */
 function problemOf(
   { metadata, spec }: PersistentVolumeClaim,
   volume: PersistentVolume | undefined,
@@ -43,8 +43,8 @@ function problemOf(
   if (!claimRef) return undefined;
   const { namespace, name, uid } = claimRef;
   if (namespace !== metadata.namespace || name !== metadata.name)
-    return `${spec?.volumeName} belongs to claim ${namespace}/${name}`;
+    return `${spec?.volumeName} is bound to PersistentVolumeClaim ${namespace}/${name}`;
   return uid && metadata.uid && uid !== metadata.uid
-    ? `${spec?.volumeName} belongs to an earlier claim of the same name`
+    ? `${spec?.volumeName} is bound to an earlier PersistentVolumeClaim of the same name`
     : undefined;
 }

@@ -10,15 +10,20 @@ export default defineContract(check, {
     'fail-volume-gone': [{ on, message: 'lost' }],
     'fail-lost-without-name': [{ on, message: 'lost' }],
     'fail-volume-of-other-claim': [
-      { on, message: 'lost', text: 'has lost its PersistentVolume: pv-1 belongs to claim shop/other' },
+      { on, message: 'lost', text: 'has lost its PersistentVolume: pv-1 is bound to PersistentVolumeClaim shop/other' },
     ],
     'fail-claim-restored': [
-      { on, message: 'lost', text: 'has lost its PersistentVolume: pv-1 belongs to an earlier claim of the same name' },
+      {
+        on,
+        message: 'lost',
+        text: 'has lost its PersistentVolume: pv-1 is bound to an earlier PersistentVolumeClaim of the same name',
+      },
     ],
     'fail-lost-although-volume-exists': [{ on, message: 'lost' }],
+    'fail-volume-of-other-namespace': [{ on, message: 'lost' }],
   },
   notApplicable: ['na-pending', 'na-being-deleted'],
-  inconclusive: ['inconclusive-bound-just-now'],
+  inconclusive: ['inconclusive-bound-just-now', 'inconclusive-no-phase'],
   healthyWithout: {
     'PersistentVolume spec.claimRef': 'a volume that names no claim is bound again within seconds',
     'PersistentVolume spec.claimRef.uid': 'a volume that is reserved by name is bound to any claim of this name',

@@ -18,7 +18,7 @@ export default defineCheck({
     pending: 'is Pending, and {pods} for it: {why}',
     pendingUnused: { text: 'is Pending, and no Pod uses it yet: {why}', severity: 'medium' },
   },
-  repair: 'kubectl describe pvc {claim} -n {object.namespace}  # its last events say why it has no volume',
+  repair: 'kubectl describe pvc {claim} -n {object.namespace}  # its last events show why it has no volume',
   causedBy: {
     'storage/storage-class-missing': 'same-object',
     'storage/default-storage-class-ambiguous': 'same-object',
@@ -31,7 +31,7 @@ export default defineCheck({
   examine(claim, { cannotTell, derive, get, report, skip }) {
     const phase = claim.status?.phase ?? 'Pending';
     if (phase === 'Bound') return;
-    if (phase === 'Lost') return skip('has lost its volume');
+    if (phase === 'Lost') return skip('is Lost');
     if (phase !== 'Pending') return cannotTell('its phase is neither Pending, Bound nor Lost');
     const { storageClassName: name } = claim.spec ?? {};
     const pods = derive(claimUsers).of(claim);
@@ -49,8 +49,8 @@ export default defineCheck({
     const { storageClassName: name = '', accessModes = [], resources } = claim.spec ?? {};
     const { provisioner = '(none)', volumeBindingMode = 'Immediate' } = get(StorageClass, { name }) ?? {};
     const users = derive(claimUsers).of(claim).slice(0, 5);
-    yield `asks for ${resources?.requests?.['storage'] ?? 'an unknown size'}, ${accessModes.join(', ')}`;
-    yield `class ${name || '(none)'}, provisioner ${provisioner}, ${volumeBindingMode}`;
+    yield `requests ${resources?.requests?.['storage'] ?? 'an unknown size'}, ${accessModes.join(', ')}`;
+    yield `StorageClass ${name || '(none)'}, provisioner ${provisioner}, ${volumeBindingMode}`;
     yield `used by ${users.map(({ metadata }) => metadata.name).join(', ') || 'no live Pod'}`;
     for (const event of read(EventsOf, toRef(claim)).slice(-3)) yield formatEvent(event);
   },

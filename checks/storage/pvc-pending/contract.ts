@@ -10,27 +10,39 @@ export default defineContract(check, {
       {
         on,
         message: 'pending',
-        text: 'is Pending, and 1 Pod waits for it: no volume of class fast has been made for it',
+        text: 'is Pending, and 1 Pod waits for it: StorageClass fast has provisioned no volume',
+        evidence: [
+          'requests 1Gi, ReadWriteOnce',
+          'StorageClass fast, provisioner x.csi.example.com, Immediate',
+          'used by db-0',
+          '2026-01-01T11:59:00Z ExternalProvisioning: Waiting for a volume to be created',
+        ],
       },
     ],
     'fail-claim-alone': [
       {
         on,
         message: 'pendingUnused',
-        text: 'is Pending, and no Pod uses it yet: it names no class, and none was set by default',
+        text: 'is Pending, and no Pod uses it yet: it has no storageClassName, and got no default StorageClass',
       },
     ],
-    'fail-mode-not-set': [{ on, message: 'pending' }],
+    'fail-mode-not-set': [
+      {
+        on,
+        message: 'pending',
+        text: 'is Pending, and 2 Pods wait for it: StorageClass fast has provisioned no volume',
+      },
+    ],
     'fail-phase-not-set': [{ on, message: 'pendingUnused' }],
     'fail-unused': [{ on, message: 'pendingUnused' }],
     'fail-class-does-not-exist': [
-      { on, message: 'pending', text: 'is Pending, and 1 Pod waits for it: its class gold does not exist' },
+      { on, message: 'pending', text: 'is Pending, and 1 Pod waits for it: StorageClass gold does not exist' },
     ],
     'fail-no-class-wanted': [
       {
         on,
         message: 'pending',
-        text: 'is Pending, and 1 Pod waits for it: without a class it takes a volume that exists, and none fits',
+        text: 'is Pending, and 1 Pod waits for it: storageClassName is empty, and no PersistentVolume matches',
       },
     ],
     'fail-named-volume': [{ on, message: 'pending' }],
@@ -39,7 +51,7 @@ export default defineContract(check, {
       {
         on,
         message: 'pending',
-        text: 'is Pending, and 1 Pod waits for it: class fast waits for the scheduler, and Pod db-0 went past it by its nodeName',
+        text: 'is Pending, and 1 Pod waits for it: fast has WaitForFirstConsumer, but Pod db-0 bypasses the scheduler with nodeName',
       },
     ],
     'fail-no-volume-fits': [{ on: 'PersistentVolumeClaim no-volume-fits/data', message: 'pending' }],
@@ -52,9 +64,9 @@ export default defineContract(check, {
     'inconclusive-unknown-phase',
   ],
   healthyWithout: {
-    'PersistentVolumeClaim spec.volumeName': 'without it the claim waits for its first consumer, as its class says',
-    'PersistentVolumeClaim metadata.annotations.**': 'a claim whose first Pod has no Node yet is not to be bound',
-    'Pod spec.volumes.**': 'with WaitForFirstConsumer a claim that no Pod uses is not to be bound',
-    'Pod spec.nodeName': 'the scheduler has not placed the Pod: its own finding says why',
+    'PersistentVolumeClaim spec.volumeName': 'without a volumeName, the claim waits for its first consumer',
+    'PersistentVolumeClaim metadata.annotations.**': 'a claim stays Pending until a Node is selected for its first Pod',
+    'Pod spec.volumes.**': 'with WaitForFirstConsumer, an unused claim stays Pending',
+    'Pod spec.nodeName': 'the Pod is not scheduled, and its own finding reports why',
   },
 });

@@ -2,11 +2,11 @@ import { PersistentVolume, PersistentVolumeClaim, Pod, StatefulSet, StorageClass
 import { claimUsers, defineCheck, storageClassOf } from 'kubefault/sdk';
 
 const repair =
-  'kubectl get storageclass  # a claim cannot change its class: create {storageClass}, or create the claim again with another class';
+  'kubectl get storageclass  # storageClassName is immutable: create {storageClass}, or recreate the claim with another class';
 
 export default defineCheck({
   version: 1,
-  title: 'Every StorageClass that a waiting claim or a StatefulSet names exists',
+  title: 'Every StorageClass of a Pending PersistentVolumeClaim or a StatefulSet exists',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/storage/storage-classes/',
@@ -14,16 +14,16 @@ export default defineCheck({
   ignores: ['being-deleted'],
   reads: [StorageClass, PersistentVolume, Pod],
   messages: {
-    claim: { text: 'names StorageClass {storageClass}, which does not exist', repair },
+    claim: { text: 'is Pending, because StorageClass {storageClass} does not exist', repair },
     claimUnused: {
-      text: 'names StorageClass {storageClass}, which does not exist; no Pod uses the claim yet',
+      text: 'is Pending and unused, and its StorageClass {storageClass} does not exist',
       severity: 'medium',
       repair,
     },
     template: {
-      text: 'names StorageClass {storageClass} in claim template {template}, and the class does not exist',
+      text: 'references StorageClass {storageClass} in volumeClaimTemplate {template}, but the class does not exist',
       repair:
-        'Create StorageClass {storageClass}. Or correct claim template {template}: delete the StatefulSet with --cascade=orphan, and apply it again.',
+        'Create StorageClass {storageClass}. Or correct volumeClaimTemplate {template}: delete the StatefulSet with --cascade=orphan, and apply it again.',
     },
   },
 
@@ -40,7 +40,7 @@ export default defineCheck({
       const { phase = 'Pending' } = subject.status ?? {};
       if (phase !== 'Pending') return;
       const storageClass = storageClassOf(subject);
-      if (!storageClass) return skip('names no StorageClass');
+      if (!storageClass) return skip('has no storageClassName');
       if (!isMissing(storageClass)) return;
       return report(
         'claim',
@@ -55,7 +55,7 @@ export default defineCheck({
 
     const templates = subject.spec?.volumeClaimTemplates ?? [];
     if (subject.spec?.replicas === 0 || templates.every(template => !storageClassOf(template)))
-      return skip('creates no claim with a StorageClass');
+      return skip('creates no PersistentVolumeClaim with a StorageClass');
     for (const template of templates) {
       const storageClass = storageClassOf(template);
       const templateName = template.metadata?.name ?? '';

@@ -6,15 +6,24 @@ const on = 'PersistentVolumeClaim shop/data';
 export default defineContract(check, {
   pass: ['pass-class-exists', 'pass-bound', 'pass-lost', 'pass-class-of-existing-volume'],
   fail: {
-    'fail-used-by-pod': [{ on, message: 'claim', text: 'names StorageClass fats, which does not exist' }],
-    'fail-claim-alone': [{ on, message: 'claimUnused' }],
+    'fail-used-by-pod': [
+      {
+        on,
+        message: 'claim',
+        text: 'is Pending, because StorageClass fats does not exist',
+        evidence: ['StorageClasses of the cluster: fast'],
+      },
+    ],
+    'fail-claim-alone': [
+      { on, message: 'claimUnused', text: 'is Pending and unused, and its StorageClass fast does not exist' },
+    ],
     'fail-named-by-annotation': [{ on, message: 'claim' }],
     'fail-volume-of-class-is-released': [{ on, message: 'claimUnused' }],
     'fail-claim-template': [
       {
         on: 'StatefulSet shop/db',
         message: 'template',
-        text: 'names StorageClass fats in claim template data, and the class does not exist',
+        text: 'references StorageClass fats in volumeClaimTemplate data, but the class does not exist',
       },
     ],
     'fail-claim-of-template': [{ on: 'PersistentVolumeClaim shop/data-db-0', message: 'claimUnused' }],

@@ -4,7 +4,7 @@ import { claimUsers, defineCheck, formatBytes, shortageOf } from 'kubefault/sdk'
 
 export default defineCheck({
   version: 1,
-  title: 'No mounted volume is nearly full',
+  title: 'No mounted PersistentVolumeClaim is nearly full',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/storage/persistent-volumes/#expanding-persistent-volumes-claims',
@@ -14,17 +14,17 @@ export default defineCheck({
   documents: [KubeletStatsSummary],
   enriches: [StorageClass],
   options: {
-    minFreeRatio: { description: 'Free share of the bytes', type: 'number', minimum: 0, maximum: 1, default: 0.1 },
-    minInodesRatio: { description: 'Free share of the inodes', type: 'number', minimum: 0, maximum: 1, default: 0.05 },
+    minFreeRatio: { description: 'Minimum free space ratio', type: 'number', minimum: 0, maximum: 1, default: 0.1 },
+    minInodesRatio: { description: 'Minimum free inode ratio', type: 'number', minimum: 0, maximum: 1, default: 0.05 },
   },
   messages: {
     bytes: 'is nearly full: {free} of {capacity} are free',
     inodes: {
-      text: 'has few free inodes: {free} of {capacity} are free',
-      repair: 'Delete files that the program does not need. A larger volume may not have more inodes.',
+      text: 'is low on inodes: {free} of {capacity} are free',
+      repair: 'Delete files that the application does not need. A larger volume may not have more inodes.',
     },
   },
-  repair: 'kubectl edit {object}  # raise spec.resources.requests.storage, if its class allows that',
+  repair: 'kubectl edit {object}  # raise spec.resources.requests.storage, which needs allowVolumeExpansion',
 
   examine(claim, { cannotTell, derive, options, read, report, skip }) {
     const { name, namespace = '' } = claim.metadata;
@@ -33,11 +33,11 @@ export default defineCheck({
       .of(claim)
       .find(({ status }) => status?.phase === 'Running');
     const node = pod?.spec?.nodeName;
-    if (!pod || node === undefined) return skip('is used by no running Pod');
+    if (!pod || node === undefined) return skip('is not used by a running Pod');
     const volumes = (read(KubeletStatsSummary, { node }).pods ?? []).flatMap(({ volume = [] }) => volume);
     const found = volumes.find(({ pvcRef }) => pvcRef?.name === name && pvcRef.namespace === namespace);
     if (!found?.capacityBytes || found.availableBytes === undefined)
-      return cannotTell('the kubelet reports no size of the volume');
+      return cannotTell('the kubelet does not report the size of the volume');
     const shortage = shortageOf(found, options);
     if (!shortage) return;
     const format = shortage.of === 'bytes' ? formatBytes : String;
@@ -49,7 +49,7 @@ export default defineCheck({
     const { storageClassName } = claim.spec ?? {};
     const found = storageClassName ? get(StorageClass, { name: storageClassName }) : undefined;
     return found
-      ? [`StorageClass ${storageClassName} ${found.allowVolumeExpansion ? 'allows' : 'forbids'} more space`]
+      ? [`StorageClass ${storageClassName} ${found.allowVolumeExpansion ? 'allows' : 'forbids'} volume expansion`]
       : [];
   },
 });

@@ -6,11 +6,18 @@ const on = 'PersistentVolumeClaim shop/data';
 export default defineContract(check, {
   pass: ['pass-enough'],
   fail: {
-    'fail-bytes': [{ on, message: 'bytes' }],
-    'fail-inodes': [{ on, message: 'inodes' }],
+    'fail-bytes': [
+      {
+        on,
+        message: 'bytes',
+        text: 'is nearly full: 9.5Gi of 100Gi are free',
+        evidence: ['StorageClass standard allows volume expansion'],
+      },
+    ],
+    'fail-inodes': [{ on, message: 'inodes', text: 'is low on inodes: 49999 of 1000000 are free' }],
   },
   notApplicable: ['na-block-device', 'na-not-used', 'na-pod-not-started'],
-  inconclusive: ['inconclusive-no-size'],
+  inconclusive: ['inconclusive-no-size', 'inconclusive-no-free-space'],
   healthyWithout: {
     'Pod spec.**': 'a claim that no Pod uses is not mounted',
     'Pod status.**': 'a claim is mounted only while a Pod runs',

@@ -9,11 +9,11 @@ import {
   pinnedVolumes,
   toRef,
 } from 'kubefault/sdk';
-import { formatTerms, hindrance, unusableSince, waitingClaims } from './facts.ts';
+import { formatTerms, obstacle, unusableSince, waitingClaims } from './facts.ts';
 
 export default defineCheck({
   version: 2,
-  title: 'Every unscheduled Pod may run on some Node where its volumes can be used',
+  title: 'No Pod is unschedulable because of a volume node affinity conflict',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/storage/persistent-volumes/#node-affinity',
@@ -23,20 +23,20 @@ export default defineCheck({
   grace: '2m',
   messages: {
     noSuchNode: {
-      text: 'can use volume {volume} of claim {claim} on no Node that there is: {terms}',
-      repair: 'Bring back a Node with {terms}. If it is gone for good, restore the data into a new claim.',
+      text: 'has no Node that matches the node affinity of {volume} (PersistentVolumeClaim {claim}): {terms}',
+      repair: 'Bring back a Node with {terms}. If it is gone, restore the data into a new PersistentVolumeClaim.',
     },
     noUsableNode: {
-      text: 'can use volume {volume} of claim {claim} only where it may not run: {nodes}',
+      text: 'has a volume node affinity conflict for {volume} (PersistentVolumeClaim {claim}): {nodes}',
       repair: 'Let the Pod run on Node {node}. If the Node is cordoned: kubectl uncordon {node}',
     },
     noVolumeNear: {
-      text: 'can get a volume of class {storageClass} for claim {claim} only where it may not run: {nodes}',
+      text: 'is unschedulable wherever StorageClass {storageClass} can bind PersistentVolumeClaim {claim}: {nodes}',
       repair: 'Let the Pod run on a Node with {terms}, or create a volume where the Pod may run.',
     },
     apart: {
-      text: 'can use its volumes {volumes} on no Node together',
-      repair: 'Copy the data of one volume into a new claim that can be used where the other volume is.',
+      text: 'has a volume node affinity conflict: no usable Node matches all of its volumes {volumes}',
+      repair: 'Copy the data of one volume into a new volume with the node affinity of the other volume.',
     },
   },
   causedBy: {
@@ -51,37 +51,37 @@ export default defineCheck({
     const volumes = pinnedVolumes(pod, { get });
     const nodesNear = (affinity: (typeof volumes)[number]['affinity']): readonly Node[] =>
       list(Node).filter(node => matchesNodeSelector(affinity, node));
-    const waits = condition(pod, 'PodScheduled')?.lastTransitionTime ?? pod.metadata.creationTimestamp;
+    const pendingSince = condition(pod, 'PodScheduled')?.lastTransitionTime ?? pod.metadata.creationTimestamp;
     let isExplained = false;
     for (const { claim, volume, affinity } of volumes) {
       const near = nodesNear(affinity);
       const data = { volume, claim };
-      const hindered = near.flatMap(node => hindrance(pod, node) ?? []);
-      if (hindered.length < near.length) continue;
+      const obstacles = near.flatMap(node => obstacle(pod, node) ?? []);
+      if (obstacles.length < near.length) continue;
       isExplained = true;
-      const since = latest([waits, ...near.map(unusableSince)].filter(time => time !== undefined));
+      const since = latest([pendingSince, ...near.map(unusableSince)].filter(time => time !== undefined));
       const allowed = near.filter(node => allowsNode(pod, node));
       const at = { key: claim, since, related: allowed.slice(0, 20).map(toRef) };
       if (near.length === 0) report('noSuchNode', { ...data, terms: formatTerms(affinity) }, at);
       else {
         const node = (near.find(isCordoned) ?? near[0])?.metadata.name ?? 'NODE';
-        report('noUsableNode', { ...data, nodes: hindered.slice(0, 3).join(', '), node }, at);
+        report('noUsableNode', { ...data, nodes: obstacles.slice(0, 3).join(', '), node }, at);
       }
     }
     const isUsable = (node: Node): boolean =>
-      !hindrance(pod, node) && volumes.every(({ affinity }) => matchesNodeSelector(affinity, node));
+      !obstacle(pod, node) && volumes.every(({ affinity }) => matchesNodeSelector(affinity, node));
     if (volumes.length > 1 && !isExplained && !list(Node).some(isUsable))
-      report('apart', { volumes: volumes.map(({ volume }) => volume).join(', ') }, { since: waits });
+      report('apart', { volumes: volumes.map(({ volume }) => volume).join(', ') }, { since: pendingSince });
 
     const waiting = waitingClaims(pod, { get, list });
-    if (volumes.length === 0 && waiting.length === 0) return skip('uses no volume that is bound to some Nodes only');
+    if (volumes.length === 0 && waiting.length === 0) return skip('uses no volume with a node affinity');
     for (const { claim, storageClass, affinity } of waiting) {
       const near = nodesNear(affinity);
-      const hindered = near.flatMap(node => hindrance(pod, node) ?? []);
-      if (hindered.length < near.length) continue;
+      const obstacles = near.flatMap(node => obstacle(pod, node) ?? []);
+      if (obstacles.length < near.length) continue;
       const terms = formatTerms(affinity);
-      const data = { claim, storageClass, terms, nodes: hindered.slice(0, 3).join(', ') || `no Node has ${terms}` };
-      const since = latest([waits, ...near.map(unusableSince)].filter(time => time !== undefined));
+      const data = { claim, storageClass, terms, nodes: obstacles.slice(0, 3).join(', ') || `no Node has ${terms}` };
+      const since = latest([pendingSince, ...near.map(unusableSince)].filter(time => time !== undefined));
       report('noVolumeNear', data, { key: claim, since, related: near.slice(0, 20).map(toRef) });
     }
   },

@@ -10,20 +10,21 @@ export default defineContract(check, {
     'pass-cordon-tolerated',
     'pass-volumes-in-one-place',
     'pass-another-local-volume',
+    'pass-not-ready-tolerated',
   ],
   fail: {
     'fail-node-cordoned': [
       {
         on,
         message: 'noUsableNode',
-        text: 'can use volume pv-1 of claim data only where it may not run: Node worker-1 is cordoned',
+        text: 'has a volume node affinity conflict for pv-1 (PersistentVolumeClaim data): Node worker-1 is cordoned',
       },
     ],
     'fail-node-gone': [
       {
         on,
         message: 'noSuchNode',
-        text: 'can use volume pv-1 of claim data on no Node that there is: kubernetes.io/hostname In worker-1',
+        text: 'has no Node that matches the node affinity of pv-1 (PersistentVolumeClaim data): kubernetes.io/hostname In worker-1',
       },
     ],
     'fail-node-not-ready': [{ on, message: 'noUsableNode' }],
@@ -31,17 +32,23 @@ export default defineContract(check, {
       {
         on,
         message: 'noUsableNode',
-        text: 'can use volume pv-1 of claim data only where it may not run: Node worker-1 has the taint dedicated=web:NoSchedule',
+        text: 'has a volume node affinity conflict for pv-1 (PersistentVolumeClaim data): Node worker-1 has the untolerated taint dedicated=web:NoSchedule',
       },
     ],
     'fail-other-zone-wanted': [
       {
         on,
         message: 'noUsableNode',
-        text: 'can use volume pv-1 of claim data only where it may not run: Node worker-1 does not match its node selector and affinity',
+        text: "has a volume node affinity conflict for pv-1 (PersistentVolumeClaim data): Node worker-1 does not match the Pod's node affinity/selector",
       },
     ],
-    'fail-volumes-apart': [{ on, message: 'apart', text: 'can use its volumes pv-1, pv-2 on no Node together' }],
+    'fail-volumes-apart': [
+      {
+        on,
+        message: 'apart',
+        text: 'has a volume node affinity conflict: no usable Node matches all of its volumes pv-1, pv-2',
+      },
+    ],
     'fail-condition-absent': [{ on, message: 'noSuchNode' }],
     'fail-one-volume-of-two': [{ on, message: 'noSuchNode' }],
     'fail-affinity-without-terms': [{ on, message: 'noSuchNode' }],
@@ -49,7 +56,7 @@ export default defineContract(check, {
       {
         on,
         message: 'noVolumeNear',
-        text: 'can get a volume of class disks for claim data only where it may not run: Node worker-1 does not match its node selector and affinity',
+        text: "is unschedulable wherever StorageClass disks can bind PersistentVolumeClaim data: Node worker-1 does not match the Pod's node affinity/selector",
       },
     ],
     'fail-volume-of-lost-node': [{ on, message: 'noVolumeNear' }],
@@ -65,18 +72,20 @@ export default defineContract(check, {
     'na-scheduled',
     'na-being-deleted',
     'na-gated',
+    'na-topology-does-not-apply',
+    'na-no-free-local-volume',
   ],
   inconclusive: [
     'inconclusive-cordoned-a-minute-ago',
-    'inconclusive-pod-waits-a-minute',
+    'inconclusive-within-grace',
     'inconclusive-node-lost-a-minute-ago',
   ],
   healthyWithout: {
     'Pod spec.volumes.**': 'a Pod without the volume may run anywhere',
-    'PersistentVolumeClaim spec.volumeName': 'a claim that is bound to no volume pins nothing: storage/pvc-pending',
+    'PersistentVolumeClaim spec.volumeName': 'storage/pvc-pending reports an unbound claim',
     'PersistentVolume spec.(nodeAffinity.required)': 'a volume without a node affinity can be used on every Node',
-    'Node spec.taints': 'an untainted Node takes the Pod',
-    'Node spec.taints[]': 'the only taint of the Node',
+    'Node spec.taints': 'an untainted Node accepts the Pod',
+    'Node spec.taints[]': 'without its only taint, the Node accepts the Pod',
     'PersistentVolumeClaim spec.storageClassName': 'a claim without a class waits for no volume of a class',
     'StorageClass provisioner': 'the API server refuses a class without a provisioner',
     'StorageClass volumeBindingMode': 'by default, a claim is bound without regard to its Pod',
@@ -85,7 +94,7 @@ export default defineContract(check, {
     'PersistentVolume status.phase': 'a volume that is not Available cannot be bound: storage/no-matching-pv',
     'PersistentVolume spec.storageClassName': 'a volume without the class does not fit: storage/no-matching-pv',
     'Pod spec.(affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution)':
-      'a Pod without a wish may run in the zone of its volume',
-    'Pod spec.nodeSelector.**': 'a Pod without a wish may run in the zone of its volume',
+      'an unconstrained Pod may run in the zone of its volume',
+    'Pod spec.nodeSelector.**': 'an unconstrained Pod may run in the zone of its volume',
   },
 });

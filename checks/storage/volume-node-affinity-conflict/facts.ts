@@ -24,22 +24,22 @@ export const formatTerms = ({ nodeSelectorTerms = [] }: PinnedVolume['affinity']
     )
     .join(' or ') || 'its affinity has no term';
 
-/** Why a Pod may not run on a Node, even if the Node has enough room: `Node worker-1 is cordoned`. */
-export function hindrance(pod: Pod, node: Node): string | undefined {
+/** Why a Pod may not run on a Node, even if the Node has enough capacity: `Node worker-1 is cordoned`. */
+export function obstacle(pod: Pod, node: Node): string | undefined {
   const name = `Node ${node.metadata.name}`;
-  const bears = (key: string): boolean => {
+  const isTolerated = (key: string): boolean => {
     const taint: Taint = { key: `node.kubernetes.io/${key}`, effect: 'NoSchedule' };
     return (pod.spec?.tolerations ?? []).some(toleration => tolerates(toleration, taint));
   };
-  if (isCordoned(node) && !bears('unschedulable')) return `${name} is cordoned`;
+  if (isCordoned(node) && !isTolerated('unschedulable')) return `${name} is cordoned`;
   const ready = condition(node, 'Ready')?.status;
-  if (ready !== 'True' && !bears(ready === 'False' ? 'not-ready' : 'unreachable')) return `${name} is not Ready`;
-  if (!allowsNode(pod, node)) return `${name} does not match its node selector and affinity`;
+  if (ready !== 'True' && !isTolerated(ready === 'False' ? 'not-ready' : 'unreachable')) return `${name} is NotReady`;
+  if (!allowsNode(pod, node)) return `${name} does not match the Pod's node affinity/selector`;
   const [taint] = untolerated(pod, node);
-  return taint && `${name} has the taint ${formatTaint(taint)}`;
+  return taint && `${name} has the untolerated taint ${formatTaint(taint)}`;
 }
 
-/** Since when a Node has been cordoned or not Ready. Undefined: the Node is usable, or the time is unknown. */
+/** Since when a Node has been cordoned or NotReady. Undefined: the Node is usable, or the time is unknown. */
 export function unusableSince(node: Node): string | undefined {
   const ready = condition(node, 'Ready');
   if (ready && ready.status !== 'True') return ready.lastTransitionTime;
