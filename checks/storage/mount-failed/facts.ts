@@ -49,8 +49,7 @@ const causes = [
 ] as const;
 
 /**
- * Known problems. The first row whose pattern matches the message wins. `cause` is the check that may explain
- * the problem.
+ * Known problems. The first row that matches the message wins. `cause` is the check that may explain the problem.
  *
  * A denied NFS mount also exits with status 32. So the row for denied access comes before the row for status 32.
  */
