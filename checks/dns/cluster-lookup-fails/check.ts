@@ -4,7 +4,7 @@ import { clusterDns, defineCheck, placeOn, prefetch, toRef } from 'kubefault/sdk
 
 export default defineCheck({
   version: 1,
-  title: 'Every Pod can look up the name of a Service',
+  title: 'Every Pod can resolve the DNS name of a Service',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/',
@@ -16,22 +16,23 @@ export default defineCheck({
   },
   messages: {
     serviceFails: {
-      text: 'has Pods that cannot look up {name} ({reason}), although the DNS Pods answer at their own addresses',
+      text: 'has Pods that cannot resolve {name} ({reason}), although the DNS Pods answer at their Pod IPs',
       repair:
-        'kubectl get pods -n kube-system -l k8s-app=kube-proxy --field-selector spec.nodeName={object.name}  # restart it',
+        'kubectl get pods -n kube-system -l k8s-app=kube-proxy --field-selector spec.nodeName={object.name}  # restart this Pod',
     },
     noAnswer: {
-      text: 'has Pods that cannot look up {name} ({reason}), and {failing} of {asked} DNS Pods do not answer them either',
+      text: 'has Pods that cannot resolve {name} ({reason}), and {failing} of {asked} DNS Pods do not answer at their Pod IPs either',
       repair: 'kubectl get pods -n {namespace} -o wide  # find out why the DNS Pods do not answer Pods on this Node',
     },
     noDnsPod: {
-      text: 'has Pods that cannot look up {name} ({reason}), and no DNS Pod is Ready',
+      text: 'has Pods that cannot resolve {name} ({reason}), and no DNS Pod is Ready',
       repair: 'kubectl get pods -n {namespace}  # find out why no DNS Pod is Ready',
     },
     shortName: {
-      text: 'has Pods that can look up {name}, but not the short name kubernetes.default ({reason})',
+      text: 'has Pods that can resolve {name}, but not the short name kubernetes.default ({reason})',
       severity: 'medium',
-      repair: 'Set clusterDomain of the kubelet of Node {object.name} to the domain in the Corefile, then restart it.',
+      repair:
+        'Set clusterDomain of the kubelet of Node {object.name} to the domain in the Corefile, then restart the kubelet.',
     },
   },
   causedBy: {

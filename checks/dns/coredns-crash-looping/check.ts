@@ -5,7 +5,7 @@ import { crashesOf } from './facts.ts';
 
 export default defineCheck({
   version: 2,
-  title: 'No Pod of cluster DNS keeps crashing',
+  title: 'No cluster DNS Pod is in CrashLoopBackOff or keeps restarting',
   severity: 'medium',
   profile: 'platform',
   reference:
@@ -15,18 +15,18 @@ export default defineCheck({
   reads: [Service],
   enriches: [PodLog],
   options: {
-    maxRestarts: { description: 'Restarts that are normal', type: 'integer', minimum: 0, default: 3 },
-    window: { description: 'How lately the last one counts', type: 'string', format: 'duration', default: '30m' },
+    maxRestarts: { description: 'Number of restarts that is still normal', type: 'integer', minimum: 0, default: 3 },
+    window: { description: 'An older restart does not count', type: 'string', format: 'duration', default: '30m' },
   },
   messages: {
     crashes: 'keeps crashing: {problem}',
     crashesNoneReady: {
       escalates: 'crashes',
-      text: 'keeps crashing, and no Pod of cluster DNS is Ready: {problem}',
+      text: 'keeps crashing, and no cluster DNS Pod is Ready: {problem}',
       severity: 'critical',
     },
   },
-  repair: 'kubectl edit configmap coredns -n {object.namespace}  # correct what the log of the Pod names',
+  repair: 'kubectl edit configmap coredns -n {object.namespace}  # correct the error in the log of the Pod',
   causedBy: {
     'dns/coredns-loop-detected': 'same-pod',
     'dns/corefile-invalid': 'reference',
@@ -37,11 +37,10 @@ export default defineCheck({
 
   examine(pod, { cannotTell, derive, list, older, options, report, settings, skip }) {
     const dns = findClusterDns(settings, { derive, list });
-    if (!dns.includes(pod)) return skip('is no Pod of cluster DNS');
-    if (isFinished(pod) && pod.status?.reason) return skip('was ended by its kubelet, and stays as a record');
+    if (!dns.includes(pod)) return skip('is not a cluster DNS Pod');
+    if (isFinished(pod) && pod.status?.reason) return skip('was Evicted or otherwise terminated by its kubelet');
     const crashes = crashesOf(pod, options.maxRestarts, time => !older(time, options.window));
-    if (crashes === 'unknown')
-      return cannotTell('when a container that has restarted often last ended is not recorded');
+    if (crashes === 'unknown') return cannotTell('the time of the last restart of a container is not reported');
     const hasHealthyPeer = (): boolean => dns.ready().length > 0;
     for (const { key, problem, since } of crashes)
       report('crashes', { problem }, { key, since, recurs: true, hasHealthyPeer });

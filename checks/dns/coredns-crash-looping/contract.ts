@@ -17,6 +17,10 @@ export default defineContract(check, {
         on,
         message: 'crashes',
         text: 'keeps crashing: container coredns is in CrashLoopBackOff after 6 restarts, last exit code 1',
+        evidence: [
+          'on Node worker-1; 2 Pods with its labels on worker-1, worker-2',
+          "log of coredns: 2026-01-01T11:58:10Z /etc/coredns/Corefile:4 - Error during parsing: Unknown directive 'kubernets'",
+        ],
       },
     ],
     'fail-both': [{ on: 'Deployment kube-system/coredns', message: 'crashesNoneReady' }],
@@ -24,18 +28,18 @@ export default defineContract(check, {
       {
         on,
         message: 'crashesNoneReady',
-        text: 'keeps crashing, and no Pod of cluster DNS is Ready: container coredns is in CrashLoopBackOff after 6 restarts, last exit code 1',
+        text: 'keeps crashing, and no cluster DNS Pod is Ready: container coredns is in CrashLoopBackOff after 6 restarts, last exit code 1',
       },
     ],
     'fail-restarts-often': [
       {
         on,
         message: 'crashes',
-        text: 'keeps crashing: container coredns has restarted 5 times, the last time at 2026-01-01T11:45:00Z with exit code 137',
+        text: 'keeps crashing: container coredns has restarted 5 times, most recently at 2026-01-01T11:45:00Z with exit code 137',
       },
     ],
     'fail-just-ended-again': [{ on, message: 'crashes' }],
-    'fail-failed': [{ on, message: 'crashes', text: 'keeps crashing: it has failed for good' }],
+    'fail-failed': [{ on, message: 'crashes', text: 'keeps crashing: the Pod is in phase Failed' }],
     'fail-fewer-restarts-allowed': [{ on, message: 'crashes' }],
     'fail-other-labels': [{ on: 'Pod openshift-dns/coredns-1', message: 'crashesNoneReady' }],
     'fail-openshift': [{ on: 'Pod openshift-dns/coredns-1', message: 'crashesNoneReady' }],
@@ -57,7 +61,7 @@ export default defineContract(check, {
     },
   },
   healthyWithout: {
-    'Service spec.**': 'without its address, ports or selector, the Service is another one',
-    'Pod metadata.labels.**': 'a Pod without the label is none of cluster DNS',
+    'Service spec.**': 'without its ClusterIP, ports or selector, it is not the cluster DNS Service',
+    'Pod metadata.labels.**': 'a Pod without the label is not a cluster DNS Pod',
   },
 });

@@ -8,11 +8,11 @@ interface Crash {
   readonly since: string | undefined;
 }
 
-/** Finds what crashes in a Pod. 'unknown': a container restarted often, and the time of its last end is unknown. */
+/** Finds what crashes in a Pod. 'unknown': a container restarted often, and its last termination time is unknown. */
 export function crashesOf(
   pod: Pod,
   maxRestarts: number,
-  isLately: (time: string) => boolean,
+  isRecent: (time: string) => boolean,
 ): readonly Crash[] | 'unknown' {
   const looping = containerStatuses(pod).flatMap(({ name: container = '', state, lastState, restartCount }) => {
     if (state?.waiting?.reason !== 'CrashLoopBackOff') return [];
@@ -22,11 +22,11 @@ export function crashesOf(
     return { key: container, problem, since };
   });
   if (looping.length > 0) return looping;
-  if (pod.status?.phase === 'Failed') return [{ key: '', problem: 'it has failed for good', since: undefined }];
-  const restarting = frequentRestarts(pod, maxRestarts, isLately);
+  if (pod.status?.phase === 'Failed') return [{ key: '', problem: 'the Pod is in phase Failed', since: undefined }];
+  const restarting = frequentRestarts(pod, maxRestarts, isRecent);
   if (restarting.some(({ last }) => last === undefined)) return 'unknown';
   return restarting.map(({ container, times, last }) => {
-    const end = `the last time at ${last?.endedAt} with exit code ${last?.exitCode}`;
+    const end = `most recently at ${last?.endedAt} with exit code ${last?.exitCode}`;
     return { key: container, problem: `container ${container} has restarted ${times}, ${end}`, since: last?.endedAt };
   });
 }

@@ -5,12 +5,12 @@ import { loopIn } from './facts.ts';
 
 const corefile = { namespace: 'kube-system', name: 'coredns' } as const;
 
-/** The plugin `loop` looks for a loop for this long after a start. Until then, a Pod with a loop can be Ready. */
+/** The `loop` plugin tests for a loop for this long after a start. Until then, a Pod with a loop can be Ready. */
 const detection = '30s';
 
 export default defineCheck({
   version: 2,
-  title: 'No Pod of cluster DNS ends because of a forwarding loop',
+  title: 'No cluster DNS Pod crashes because of a forwarding loop',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/#known-issues',
@@ -21,20 +21,20 @@ export default defineCheck({
   enriches: [ConfigMap, KubeletConfigz],
   keeps: ['ConfigMap kube-system/coredns data.Corefile'],
   messages: {
-    looped: 'container {container} ended because what it forwards comes back to it: {line}',
+    looped: 'container {container} exited because of a DNS forwarding loop: {line}',
     loopedNoneReady: {
       escalates: 'looped',
-      text: 'container {container} ended because what it forwards comes back to it, and no Pod of cluster DNS is Ready: {line}',
+      text: 'container {container} exited because of a DNS forwarding loop, and no cluster DNS Pod is Ready: {line}',
       severity: 'critical',
     },
   },
-  repair: 'kubectl edit configmap coredns -n kube-system  # write the address of a real DNS server after "forward ."',
+  repair: 'kubectl edit configmap coredns -n kube-system  # put the IP address of a real nameserver after "forward ."',
   causedBy: { 'dns/node-resolv-conf-loopback': 'same-node' },
 
   examine(pod, { cannotTell, derive, list, older, read, report, settings, skip }) {
     const { name, namespace = '' } = pod.metadata;
     const dns = findClusterDns(settings, { derive, list });
-    if (!dns.includes(pod)) return skip('is no Pod of cluster DNS');
+    if (!dns.includes(pod)) return skip('is not a cluster DNS Pod');
     const statuses = pod.status?.containerStatuses ?? [];
     const containers = new Set([...(pod.spec?.containers ?? []), ...statuses].map(({ name = '' }) => name));
     if (containers.size === 0) cannotTell('its containers are not known');
@@ -44,10 +44,10 @@ export default defineCheck({
       const runsFor = (time: '30s' | '1h'): boolean => started !== undefined && older(started, time);
       if (isReady(pod) && runsFor(restartCount === 0 ? detection : '1h')) continue;
 
-      const hasEnded = state?.terminated !== undefined || (restartCount ?? 0) > 0;
+      const hasExited = state?.terminated !== undefined || (restartCount ?? 0) > 0;
       const loopOf = (previous: boolean): ReturnType<typeof loopIn> => {
         const log = read(PodLog, { namespace, pod: name, container, ...(previous && { previous }) });
-        if (!log && hasEnded) cannotTell('the log of a container that has ended is gone');
+        if (!log && hasExited) cannotTell('the log of a terminated container is gone');
         return loopIn(log);
       };
       const loop = loopOf(false) ?? (restartCount === 0 ? undefined : loopOf(true));
@@ -56,7 +56,7 @@ export default defineCheck({
         const hasHealthyPeer = (): boolean => dns.ready().length > 0;
         report('looped', { container, line: loop.line }, { key: container, since: loop.at, related, hasHealthyPeer });
       } else if (started !== undefined && !runsFor(detection)) {
-        const reason = 'has just started: for half a minute the plugin still looks for a loop';
+        const reason = 'has just started, and the loop plugin tests for a loop for 30 seconds';
         cannotTell(reason, { since: started, grace: detection });
       }
     }

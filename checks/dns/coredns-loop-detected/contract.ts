@@ -18,7 +18,7 @@ export default defineContract(check, {
       {
         on: pod,
         message: 'looped',
-        text: 'container coredns ended because what it forwards comes back to it: Loop (127.0.0.1:54114 -> :53) detected for zone "."',
+        text: 'container coredns exited because of a DNS forwarding loop: Loop (127.0.0.1:54114 -> :53) detected for zone "."',
       },
     ],
     'fail-runs-again': [{ on: pod, message: 'looped' }],
@@ -29,19 +29,24 @@ export default defineContract(check, {
       {
         on: 'Deployment kube-system/coredns',
         message: 'loopedNoneReady',
-        text: 'container coredns ended because what it forwards comes back to it, and no Pod of cluster DNS is Ready: Loop (127.0.0.1:54114 -> :53) detected for zone "."',
+        text: 'container coredns exited because of a DNS forwarding loop, and no cluster DNS Pod is Ready: Loop (127.0.0.1:54114 -> :53) detected for zone "."',
+        evidence: [
+          'on Node cp-1, dnsPolicy Default',
+          'forward . /etc/resolv.conf {',
+          'resolvConf of its kubelet: /etc/resolv.conf',
+        ],
       },
     ],
     'fail-older-releases': [
       {
         on: pod,
         message: 'looped',
-        text: 'container coredns ended because what it forwards comes back to it: Forwarding loop detected in "." zone',
+        text: 'container coredns exited because of a DNS forwarding loop: Forwarding loop detected in "." zone',
       },
       {
         on: 'Pod kube-system/coredns-3',
         message: 'looped',
-        text: 'container coredns ended because what it forwards comes back to it: Seen "HINFO IN 1.2." more than twice',
+        text: 'container coredns exited because of a DNS forwarding loop: Seen "HINFO IN 1.2." more than twice',
       },
     ],
     'fail-other-labels': [{ on: 'Pod openshift-dns/dns-default-1', message: 'loopedNoneReady' }],
@@ -66,7 +71,7 @@ export default defineContract(check, {
     },
   },
   healthyWithout: {
-    'Service spec.**': 'without its address, ports or selector, the Service is another one',
-    'Pod metadata.labels.**': 'a Pod without the label is none of cluster DNS',
+    'Service spec.**': 'without its ClusterIP, ports or selector, it is not the cluster DNS Service',
+    'Pod metadata.labels.**': 'a Pod without the label is not a cluster DNS Pod',
   },
 });

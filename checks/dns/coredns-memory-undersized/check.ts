@@ -3,7 +3,7 @@ import { defineCheck, findClusterDns, parseQuantity, plural } from 'kubefault/sd
 
 export default defineCheck({
   version: 1,
-  title: 'Every memory limit of CoreDNS suits the number of Pods and Services',
+  title: 'Every CoreDNS memory limit is high enough for the number of Pods and Services',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/dns-horizontal-autoscaling/',
@@ -11,23 +11,29 @@ export default defineCheck({
   ignores: ['being-deleted'],
   reads: [Pod, Service],
   options: {
-    baseMb: { description: 'MB that CoreDNS takes in an empty cluster', type: 'integer', minimum: 1, default: 54 },
+    baseMb: {
+      description: 'Memory in MB that CoreDNS uses in an empty cluster',
+      type: 'integer',
+      minimum: 1,
+      default: 54,
+    },
     objectsPerMb: {
-      description: 'Pods and Services for each further MB. With the plugin autopath, 250',
+      description: 'Pods and Services per additional MB. With the autopath plugin, set 250',
       type: 'integer',
       minimum: 1,
       default: 1000,
     },
-    headroom: { description: 'Factor on the estimate', type: 'number', minimum: 1, default: 1.2 },
+    headroom: { description: 'Safety factor for the estimate', type: 'number', minimum: 1, default: 1.2 },
   },
   messages: {
-    undersized: 'limits container {container} to {limit} of memory, and {pods} and {services} need about {wanted}',
+    undersized:
+      'container {container} has a memory limit of {limit}, but needs about {wanted} for {pods} and {services}',
   },
   repair: 'kubectl set resources {object} -c {container} --limits=memory={wanted}',
 
   examine(workload, { cannotTell, derive, list, options, report, settings, skip }) {
     const containers = workload.spec?.template?.spec?.containers ?? [];
-    if (containers.length === 0) return cannotTell('names no container');
+    if (containers.length === 0) return cannotTell('has no container');
     const container = containers.find(({ image = '' }) => /coredns[^/]*$/.test(image));
     if (!container) return skip('does not run CoreDNS');
     const dns = findClusterDns(settings, { derive, list });
@@ -35,9 +41,9 @@ export default defineCheck({
     const pod = { kind: 'Pod', apiVersion: 'v1', metadata: { ...workload.metadata, labels } } as const;
     if (!dns.includes(pod)) return skip('does not run cluster DNS');
     const limit = container.resources?.limits?.['memory'];
-    if (limit === undefined) return skip('does not limit the memory of CoreDNS');
+    if (limit === undefined) return skip('sets no memory limit for CoreDNS');
     const amount = parseQuantity(limit);
-    if (amount === undefined) return cannotTell('has a memory limit that is no quantity');
+    if (amount === undefined) return cannotTell('has a memory limit that is not a valid quantity');
 
     const [pods, services] = [list(Pod).length, list(Service).length];
     const megabytes = Math.ceil(options.headroom * (options.baseMb + (pods + services) / options.objectsPerMb));

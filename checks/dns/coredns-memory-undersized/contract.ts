@@ -10,7 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'undersized',
-        text: 'limits container coredns to 40Mi of memory, and 0 Pods and 0 Services need about 65M',
+        text: 'container coredns has a memory limit of 40Mi, but needs about 65M for 0 Pods and 0 Services',
       },
     ],
     'fail-many-services': [{ on, message: 'undersized' }],
@@ -20,10 +20,10 @@ export default defineContract(check, {
   inconclusive: ['inconclusive-no-quantity'],
   options: { 'fail-many-services': { objectsPerMb: 1 }, 'fail-many-pods': { objectsPerMb: 1 } },
   healthyWithout: {
-    'Deployment spec.template.metadata.**': 'a Pod without the label is none of cluster DNS',
-    'Deployment spec.template.metadata': 'a Pod without the label is none of cluster DNS',
-    'Deployment spec.template.spec.containers[].resources.**': 'without a limit, nobody kills CoreDNS for its memory',
-    'Deployment spec.template.spec.containers[].resources': 'without a limit, nobody kills CoreDNS for its memory',
-    'Deployment spec.template.spec.containers[].image': 'the image says that a container is CoreDNS',
+    'Deployment spec.template.metadata.**': 'a Pod without the label is not a cluster DNS Pod',
+    'Deployment spec.template.metadata': 'a Pod without the label is not a cluster DNS Pod',
+    'Deployment spec.template.spec.containers[].resources.**': 'a container without a memory limit cannot exceed it',
+    'Deployment spec.template.spec.containers[].resources': 'a container without a memory limit cannot exceed it',
+    'Deployment spec.template.spec.containers[].image': 'the image identifies the CoreDNS container',
   },
 });

@@ -2,10 +2,10 @@ import { PodLog } from 'kubefault/documents';
 import { Pod, Service } from 'kubefault/resources';
 import { containersWithoutState, defineCheck, excerpt, findClusterDns, isReady } from 'kubefault/sdk';
 
-/** CoreDNS repeats this line at each readiness probe until the plugin `kubernetes` has read its lists. */
+/** CoreDNS repeats this line at each readiness probe until the `kubernetes` plugin has synced. */
 const waiting = /plugin\/ready: (?:Plugins not ready|Still waiting on): .*kubernetes/;
 
-/** Why a list cannot be read, most telling pattern first. Some releases of CoreDNS only say `Failed to watch`. */
+/** Why the sync fails, most specific pattern first. Some releases of CoreDNS only log `Failed to watch`. */
 const reasons = [
   /plugin\/kubernetes: .*?((?:\S+ is forbidden|Get "?https?:\/\/|dial tcp |x509: |Unauthorized).*)/,
   /plugin\/kubernetes: .*?(Failed to watch.*)/,
@@ -13,7 +13,7 @@ const reasons = [
 
 export default defineCheck({
   version: 1,
-  title: 'No Pod of cluster DNS waits for the Kubernetes API',
+  title: 'No cluster DNS Pod is stuck waiting to sync with the Kubernetes API',
   severity: 'medium',
   profile: 'platform',
   reference:
@@ -24,15 +24,15 @@ export default defineCheck({
   documents: [PodLog],
   grace: '1m',
   messages: {
-    waits: 'cannot read Services from the Kubernetes API, and is not Ready: {reason}',
+    waits: 'cannot sync Services from the Kubernetes API, and is not Ready: {reason}',
     waitsNoneReady: {
       escalates: 'waits',
-      text: 'cannot read Services from the Kubernetes API, and no Pod of cluster DNS is Ready: {reason}',
+      text: 'cannot sync Services from the Kubernetes API, and no cluster DNS Pod is Ready: {reason}',
       severity: 'critical',
     },
   },
   repair:
-    'kubectl edit clusterrole system:coredns  # if the API forbids a list: allow list and watch. Else repair the Pod network',
+    'kubectl edit clusterrole system:coredns  # if Forbidden, allow list and watch. Otherwise, repair the Pod network',
   causedBy: {
     'access/system-rbac-missing': 'related',
     'dns/resources-missing': 'related',
@@ -43,7 +43,7 @@ export default defineCheck({
 
   examine(pod, { cannotTell, derive, list, older, read, report, settings, skip }) {
     const dns = findClusterDns(settings, { derive, list });
-    if (!dns.includes(pod)) return skip('is no Pod of cluster DNS');
+    if (!dns.includes(pod)) return skip('is not a cluster DNS Pod');
     if (isReady(pod)) return;
     if (!pod.status?.phase || containersWithoutState(pod).length > 0)
       cannotTell('the state of a container is not reported');
@@ -59,7 +59,7 @@ export default defineCheck({
       const reason = reasons.flatMap(pattern => lines.flatMap(line => pattern.exec(line)?.[1] ?? []).slice(-1))[0];
       report(
         'waits',
-        { reason: excerpt(reason ?? 'its log does not say why') },
+        { reason: excerpt(reason ?? 'its log reports no reason') },
         {
           key: container,
           since: state.running.startedAt,

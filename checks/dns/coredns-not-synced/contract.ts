@@ -10,29 +10,35 @@ export default defineContract(check, {
       {
         on,
         message: 'waits',
-        text: 'cannot read Services from the Kubernetes API, and is not Ready: endpointslices.discovery.k8s.io is forbidden: User "system:serviceaccount:kube-system:coredns" cannot list resource "endpointslices"',
+        text: 'cannot sync Services from the Kubernetes API, and is not Ready: endpointslices.discovery.k8s.io is forbidden: User "system:serviceaccount:kube-system:coredns" cannot list resource "endpointslices"',
       },
     ],
-    'fail-none-ready': [{ on, message: 'waitsNoneReady' }],
+    'fail-none-ready': [
+      {
+        on,
+        message: 'waitsNoneReady',
+        text: 'cannot sync Services from the Kubernetes API, and no cluster DNS Pod is Ready: endpointslices.discovery.k8s.io is forbidden: User "system:serviceaccount:kube-system:coredns" cannot list resource "endpointslices"',
+      },
+    ],
     'fail-no-reason': [
       {
         on,
         message: 'waits',
-        text: 'cannot read Services from the Kubernetes API, and is not Ready: Failed to watch',
+        text: 'cannot sync Services from the Kubernetes API, and is not Ready: Failed to watch',
       },
     ],
     'fail-timeout': [
       {
         on,
         message: 'waits',
-        text: 'cannot read Services from the Kubernetes API, and is not Ready: Get "https://10.96.0.1:443/version": dial tcp 10.96.0.1:443: i/o timeout',
+        text: 'cannot sync Services from the Kubernetes API, and is not Ready: Get "https://10.96.0.1:443/version": dial tcp 10.96.0.1:443: i/o timeout',
       },
     ],
   },
   notApplicable: ['na-other-pod', 'na-being-deleted'],
   inconclusive: ['inconclusive-just-started', 'inconclusive-no-log', 'inconclusive-log-gone', 'inconclusive-no-status'],
   healthyWithout: {
-    'Pod metadata.labels.**': 'a Pod without the label is none of cluster DNS',
-    'Pod metadata.labels': 'a Pod without the label is none of cluster DNS',
+    'Pod metadata.labels.**': 'a Pod without the label is not a cluster DNS Pod',
+    'Pod metadata.labels': 'a Pod without the label is not a cluster DNS Pod',
   },
 });

@@ -1,13 +1,13 @@
 import { EventsOf } from 'kubefault/documents';
 import { Node, Pod, Service } from 'kubefault/resources';
 import { condition, defineCheck, eventTime, excerpt, findClusterDns, toRef } from 'kubefault/sdk';
-import { nodesInQuestion, reasonToWait } from './facts.ts';
+import { pendingReason, relatedNodes } from './facts.ts';
 
-const telling = new Set(['FailedScheduling', 'FailedCreatePodSandBox', 'NetworkNotReady', 'FailedMount']);
+const relevantReasons = new Set(['FailedScheduling', 'FailedCreatePodSandBox', 'NetworkNotReady', 'FailedMount']);
 
 export default defineCheck({
   version: 2,
-  title: 'No Pod of cluster DNS stays Pending',
+  title: 'No cluster DNS Pod is stuck in Pending',
   severity: 'medium',
   profile: 'platform',
   reference:
@@ -21,11 +21,11 @@ export default defineCheck({
     pending: 'is Pending: {problem}',
     pendingNoneReady: {
       escalates: 'pending',
-      text: 'is Pending, and no Pod of cluster DNS is Ready: {problem}',
+      text: 'is Pending, and no cluster DNS Pod is Ready: {problem}',
       severity: 'critical',
     },
   },
-  repair: 'Repair what the events name: a taint, too little room on the Nodes, or a missing network add-on.',
+  repair: 'Repair what the events report: an untolerated taint, insufficient CPU or memory, or a missing CNI plugin.',
   causedBy: {
     'scheduling/untolerated-taint': 'same-pod',
     'scheduling/no-schedulable-nodes': 'cluster-wide',
@@ -40,28 +40,28 @@ export default defineCheck({
 
   examine(pod, { cannotTell, derive, get, list, report, settings, skip }) {
     const dns = findClusterDns(settings, { derive, list });
-    if (!dns.includes(pod)) return skip('is no Pod of cluster DNS');
+    if (!dns.includes(pod)) return skip('is not a cluster DNS Pod');
     if (pod.status?.phase === undefined) return cannotTell('its phase is not reported');
     if (pod.status.phase !== 'Pending') return;
     const name = pod.spec?.nodeName;
-    // The time when the Pod got its Node. If the Pod has no Node, the time when the Pod began to wait for a Node.
+    // The time when the Pod was scheduled, or when it became unschedulable.
     const since = condition(pod, 'PodScheduled')?.lastTransitionTime ?? pod.metadata.creationTimestamp;
-    const problem = name ? `on Node ${name}` : reasonToWait(pod, undefined);
+    const problem = name ? `on Node ${name}` : pendingReason(pod, undefined);
     report(
       'pending',
       { problem },
       {
         since,
         notCausedBy: name ? ['scheduling/no-schedulable-nodes', 'control-plane/scheduler-inactive'] : [],
-        related: reader => nodesInQuestion(pod, reader),
-        instead: () => (name ? ['pending', { problem: reasonToWait(pod, get(Node, { name })) }] : undefined),
+        related: reader => relatedNodes(pod, reader),
+        instead: () => (name ? ['pending', { problem: pendingReason(pod, get(Node, { name })) }] : undefined),
         hasHealthyPeer: () => dns.ready().length > 0,
       },
     );
   },
 
   *evidence(pod, { read }) {
-    const events = read(EventsOf, toRef(pod)).filter(({ reason = '' }) => telling.has(reason));
+    const events = read(EventsOf, toRef(pod)).filter(({ reason = '' }) => relevantReasons.has(reason));
     for (const event of events.slice(-3))
       yield `${eventTime(event) ?? ''} ${event.reason}: ${excerpt(event.message ?? '')}`;
   },

@@ -10,17 +10,23 @@ export default defineContract(check, {
       {
         on,
         message: 'pendingNoneReady',
-        text: 'is Pending, and no Pod of cluster DNS is Ready: no Node was found for it: 0/2 nodes are available: 2 node(s) had untolerated taint(s). no new claims to deallocate, preemption: 0/2 nodes are available.',
+        text: 'is Pending, and no cluster DNS Pod is Ready: the Pod is unschedulable: 0/2 nodes are available: 2 node(s) had untolerated taint(s). no new claims to deallocate, preemption: 0/2 nodes are available.',
       },
     ],
     'fail-pod-alone': [
       {
         on,
         message: 'pendingNoneReady',
-        text: 'is Pending, and no Pod of cluster DNS is Ready: no scheduler has looked at it',
+        text: 'is Pending, and no cluster DNS Pod is Ready: no scheduler has tried to schedule the Pod',
       },
     ],
-    'fail-one-of-two': [{ on: 'Deployment kube-system/coredns', message: 'pending' }],
+    'fail-one-of-two': [
+      {
+        on: 'Deployment kube-system/coredns',
+        message: 'pending',
+        text: 'is Pending: the Pod is unschedulable: 0/2 nodes are available: 2 node(s) had untolerated taint(s). no new claims to deallocate, preemption: 0/2 nodes are available.',
+      },
+    ],
     'fail-both': [
       { on, message: 'pendingNoneReady' },
       { on: 'Pod kube-system/coredns-2', message: 'pendingNoneReady' },
@@ -30,14 +36,17 @@ export default defineContract(check, {
       {
         on,
         message: 'pendingNoneReady',
-        text: 'is Pending, and no Pod of cluster DNS is Ready: its Node worker-1 is not Ready: container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized',
+        text: 'is Pending, and no cluster DNS Pod is Ready: its Node worker-1 is NotReady: container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized',
       },
     ],
     'fail-sandbox': [
       {
         on,
         message: 'pendingNoneReady',
-        text: 'is Pending, and no Pod of cluster DNS is Ready: on Node worker-1 container coredns is in ContainerCreating',
+        text: 'is Pending, and no cluster DNS Pod is Ready: on Node worker-1, container coredns is in ContainerCreating',
+        evidence: [
+          '2026-01-01T11:58:00Z FailedCreatePodSandBox: Failed to create pod sandbox: plugin type="loopback" failed',
+        ],
       },
     ],
     'fail-config-map-missing': [{ on, message: 'pending' }],
@@ -45,7 +54,7 @@ export default defineContract(check, {
       {
         on,
         message: 'pendingNoneReady',
-        text: 'is Pending, and no Pod of cluster DNS is Ready: its Node worker-9 does not exist',
+        text: 'is Pending, and no cluster DNS Pod is Ready: its Node worker-9 does not exist',
       },
     ],
     'fail-other-labels': [{ on: 'Pod openshift-dns/coredns-1', message: 'pendingNoneReady' }],
@@ -68,7 +77,7 @@ export default defineContract(check, {
     },
   },
   healthyWithout: {
-    'Service spec.**': 'without its address, ports or selector, the Service is another one',
-    'Pod metadata.labels.**': 'a Pod without the label is none of cluster DNS',
+    'Service spec.**': 'without its ClusterIP, ports or selector, it is not the cluster DNS Service',
+    'Pod metadata.labels.**': 'a Pod without the label is not a cluster DNS Pod',
   },
 });

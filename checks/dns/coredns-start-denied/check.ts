@@ -11,7 +11,7 @@ import {
 } from 'kubefault/sdk';
 
 /**
- * Matches the line with which the container runtime or CoreDNS says that the kernel refused the program or the port:
+ * Matches the line in which the container runtime or CoreDNS reports that the kernel denied the binary or the port:
  * `exec /coredns: operation not permitted`, `listen tcp :53: bind: permission denied`.
  */
 const refusal =
@@ -19,7 +19,7 @@ const refusal =
 
 export default defineCheck({
   version: 1,
-  title: 'Every Pod of cluster DNS may run its program and listen on its port',
+  title: 'Every cluster DNS Pod is permitted to execute its binary and to bind its port',
   severity: 'medium',
   profile: 'platform',
   reference:
@@ -29,10 +29,10 @@ export default defineCheck({
   reads: [Service],
   documents: [PodLog],
   messages: {
-    denied: 'container {container} is not allowed to start: {line}',
+    denied: 'container {container} is not permitted to start: {line}',
     deniedNoneReady: {
       escalates: 'denied',
-      text: 'container {container} is not allowed to start, and no Pod of cluster DNS is Ready: {line}',
+      text: 'container {container} is not permitted to start, and no cluster DNS Pod is Ready: {line}',
       severity: 'critical',
     },
   },
@@ -41,22 +41,22 @@ export default defineCheck({
 
   examine(pod, { cannotTell, derive, list, read, report, settings, skip }) {
     const dns = findClusterDns(settings, { derive, list });
-    if (!dns.includes(pod)) return skip('is no Pod of cluster DNS');
-    if (isFinished(pod)) return skip('will not start again');
+    if (!dns.includes(pod)) return skip('is not a cluster DNS Pod');
+    if (isFinished(pod)) return skip('has terminated and will not restart');
     if (isReady(pod)) return;
     if (!pod.status?.phase || containersWithoutState(pod).length > 0)
       cannotTell('the state of a container is not reported');
 
     for (const { name: container = '', restartCount, state, lastState } of containerStatuses(pod)) {
       const end = state?.terminated ?? lastState?.terminated;
-      const hasEnded = end !== undefined || restartCount !== 0;
-      if (!hasEnded || end?.exitCode === 0) continue;
+      const hasExited = end !== undefined || restartCount !== 0;
+      if (!hasExited || end?.exitCode === 0) continue;
       const at = { key: container, since: end?.finishedAt, recurs: true, hasHealthyPeer: () => dns.ready().length > 0 };
       if (refusal.test(end?.message ?? '')) {
         report('denied', { container, line: excerpt(end?.message ?? '') }, at);
         continue;
       }
-      // If the runtime could not start the program, its message has said why, and there is no log.
+      // After a StartError, the message has the reason, and there is no log.
       if (end?.reason === 'StartError') continue;
       // While a container waits for its restart, its current log is still the log of the last run.
       const previous = state?.running !== undefined;
@@ -64,14 +64,14 @@ export default defineCheck({
       const log = read(PodLog, { namespace, pod: name, container, ...(previous && { previous }) });
       const line = log?.tail.findLast(({ text }) => refusal.test(text));
       if (line) report('denied', { container, line: excerpt(line.text) }, at);
-      else if (!log) cannotTell('the log of a container that has ended is gone');
+      else if (!log) cannotTell('the log of a terminated container is gone');
     }
   },
 
   evidence: ({ spec }) =>
     (spec?.containers ?? []).map(({ name, securityContext: { allowPrivilegeEscalation, capabilities } = {} }) => {
       const { add = [], drop = [] } = capabilities ?? {};
-      const escalation = allowPrivilegeEscalation === false ? ', may not gain privileges' : '';
+      const escalation = allowPrivilegeEscalation === false ? ', allowPrivilegeEscalation: false' : '';
       return `container ${name}: adds ${add.join(', ') || 'no capability'}, drops ${drop.join(', ') || 'none'}${escalation}`;
     }),
 });

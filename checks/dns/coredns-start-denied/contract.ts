@@ -10,17 +10,24 @@ export default defineContract(check, {
       {
         on,
         message: 'denied',
-        text: 'container coredns is not allowed to start: exec /coredns: operation not permitted',
+        text: 'container coredns is not permitted to start: exec /coredns: operation not permitted',
+        evidence: ['container coredns: adds no capability, drops ALL, allowPrivilegeEscalation: false'],
       },
     ],
-    'fail-none-ready': [{ on, message: 'deniedNoneReady' }],
+    'fail-none-ready': [
+      {
+        on,
+        message: 'deniedNoneReady',
+        text: 'container coredns is not permitted to start, and no cluster DNS Pod is Ready: exec /coredns: operation not permitted',
+      },
+    ],
     'fail-port-denied': [{ on, message: 'denied' }],
     'fail-old-runtime': [{ on, message: 'denied' }],
   },
   notApplicable: ['na-other-pod', 'na-evicted', 'na-being-deleted'],
   inconclusive: ['inconclusive-log-gone', 'inconclusive-no-log', 'inconclusive-no-status'],
   healthyWithout: {
-    'Pod metadata.labels.**': 'a Pod without the label is none of cluster DNS',
-    'Pod metadata.labels': 'a Pod without the label is none of cluster DNS',
+    'Pod metadata.labels.**': 'a Pod without the label is not a cluster DNS Pod',
+    'Pod metadata.labels': 'a Pod without the label is not a cluster DNS Pod',
   },
 });

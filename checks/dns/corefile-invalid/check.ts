@@ -5,7 +5,7 @@ import { hasPlugin, hiddenServices, logsOf, readsCorefile, verdictIn } from './f
 
 export default defineCheck({
   version: 1,
-  title: 'Every Corefile of cluster DNS is accepted by CoreDNS and serves the names of Services',
+  title: 'Every Corefile of cluster DNS is valid and resolves the names of Services',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers/#coredns',
@@ -15,31 +15,30 @@ export default defineCheck({
   documents: [PodLog],
   keeps: ['ConfigMap kube-system/coredns data.Corefile'],
   messages: {
-    refused: 'is refused by CoreDNS: {error}',
+    refused: 'is rejected by CoreDNS: {error}',
     refusedNoneReady: {
       escalates: 'refused',
-      text: 'is refused by CoreDNS, and no Pod of cluster DNS is Ready: {error}',
+      text: 'is rejected by CoreDNS, and no cluster DNS Pod is Ready: {error}',
       severity: 'critical',
     },
     noServices: {
-      text: 'does not use the plugin kubernetes, so cluster DNS knows no Service',
+      text: 'does not use the kubernetes plugin, so cluster DNS resolves no Service',
       severity: 'critical',
-      repair: 'kubectl edit {object}  # add the plugin kubernetes with the domain of the cluster',
+      repair: 'kubectl edit {object}  # add the kubernetes plugin with the cluster domain',
     },
     hidesServices: {
-      text: 'lets the plugin {plugin} answer with an error for {services}, such as {service}',
-      repair:
-        'kubectl edit {object}  # remove the plugin {plugin}, or let it pass on the names of Services (fallthrough)',
+      text: 'makes the {plugin} plugin return a DNS error for {services}, such as {service}',
+      repair: 'kubectl edit {object}  # remove the {plugin} plugin, or add fallthrough for the names of Services',
     },
   },
-  repair: 'kubectl edit {object}  # correct the Corefile where the message says; CoreDNS loads it within 3 minutes',
+  repair: 'kubectl edit {object}  # correct the reported error in the Corefile. CoreDNS reloads within 3 minutes',
 
   examine(configMap, { cannotTell, derive, list, older, read, report, settings, skip }) {
     const { namespace, name } = configMap.metadata;
     if (!Object.hasOwn(configMap.data ?? {}, 'Corefile')) return skip('has no Corefile');
     const dns = findClusterDns(settings, { derive, list });
     const pods = dns.live().filter(pod => pod.metadata.namespace === namespace && readsCorefile(pod, name));
-    if (pods.length === 0) return skip('is read by no Pod of cluster DNS');
+    if (pods.length === 0) return skip('is not mounted by a cluster DNS Pod');
 
     // Elsewhere, an operator writes the Corefile, and its text stays masked.
     if (namespace === 'kube-system' && name === 'coredns') {
@@ -53,7 +52,7 @@ export default defineCheck({
         const data = { plugin: hidden.plugin, services: plural(hidden.services.length, 'Service'), service };
         return report('hidesServices', data, { related: hidden.services.slice(0, 20).map(toRef) });
       }
-      if (hasKubernetes === undefined) cannotTell('imports files that may or may not use the plugin kubernetes');
+      if (hasKubernetes === undefined) cannotTell('imports files that may or may not use the kubernetes plugin');
     }
 
     const written = lastManaged(configMap.metadata, 'data');
@@ -81,10 +80,10 @@ export default defineCheck({
         { since: refusal.at, related: pods.map(toRef), hasHealthyPeer },
       );
     }
-    if (verdicts.includes(undefined)) return cannotTell('no log says whether CoreDNS has loaded the last change');
+    if (verdicts.includes(undefined)) return cannotTell('no log reports whether CoreDNS has loaded the last change');
     if (verdicts.some(verdict => isAfterChange(verdict?.at))) return;
-    if (written === undefined) return cannotTell('does not say when it was last changed');
-    // The kubelet updates the file within two minutes, and CoreDNS looks at the file every 30 seconds.
+    if (written === undefined) return cannotTell('the time of its last change is not recorded');
+    // The kubelet updates the file within two minutes, and CoreDNS checks the file every 30 seconds.
     if (!older(written, '3m'))
       cannotTell('has just changed, and CoreDNS has not loaded it yet', { since: written, grace: '3m' });
   },

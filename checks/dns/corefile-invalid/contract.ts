@@ -20,26 +20,34 @@ export default defineContract(check, {
       {
         on,
         message: 'refused',
-        text: "is refused by CoreDNS: Corefile:10 - Error during parsing: Unknown directive 'cahce'",
+        text: "is rejected by CoreDNS: Corefile:10 - Error during parsing: Unknown directive 'cahce'",
       },
     ],
     'fail-one-brace-missing': [{ on, message: 'refused' }],
     'fail-option-of-plugin': [{ on, message: 'refused' }],
-    'fail-crashes': [{ on, message: 'refusedNoneReady' }],
+    'fail-crashes': [
+      {
+        on,
+        message: 'refusedNoneReady',
+        text: "is rejected by CoreDNS, and no cluster DNS Pod is Ready: /etc/coredns/Corefile:10 - Error during parsing: Unknown directive 'cahce'",
+      },
+    ],
     'fail-starts-again': [{ on, message: 'refusedNoneReady' }],
-    'fail-no-services': [{ on, message: 'noServices' }],
+    'fail-no-services': [
+      { on, message: 'noServices', text: 'does not use the kubernetes plugin, so cluster DNS resolves no Service' },
+    ],
     'fail-template-refuses-all': [
       {
         on,
         message: 'hidesServices',
-        text: 'lets the plugin template answer with an error for 2 Services, such as data/db',
+        text: 'makes the template plugin return a DNS error for 2 Services, such as data/db',
       },
     ],
     'fail-template-refuses-one': [
       {
         on,
         message: 'hidesServices',
-        text: 'lets the plugin template answer with an error for 1 Service, such as data/db',
+        text: 'makes the template plugin return a DNS error for 1 Service, such as data/db',
       },
     ],
     'fail-hosts-without-fallthrough': [{ on, message: 'hidesServices' }],
@@ -54,8 +62,8 @@ export default defineContract(check, {
   healthyWithout: {
     'ConfigMap data.**': 'config/configmap-reference-broken reports a Corefile that does not exist',
     'ConfigMap data': 'config/configmap-reference-broken reports a Corefile that does not exist',
-    'Pod metadata.labels.**': 'a Pod without the label is none of cluster DNS',
-    'Pod metadata.labels': 'a Pod without the label is none of cluster DNS',
+    'Pod metadata.labels.**': 'a Pod without the label is not a cluster DNS Pod',
+    'Pod metadata.labels': 'a Pod without the label is not a cluster DNS Pod',
     'Pod spec.**': 'a Pod that does not mount the ConfigMap does not read its Corefile',
   },
 });

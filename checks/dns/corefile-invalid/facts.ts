@@ -12,7 +12,7 @@ function containersWith({ spec }: Pod, configMap: string): readonly string[] {
 
 export const readsCorefile = (pod: Pod, configMap: string): boolean => containersWith(pod, configMap).length > 0;
 
-/** The logs that can say whether CoreDNS accepts the Corefile, newest first. */
+/** The logs that can report whether CoreDNS accepts the Corefile, newest first. */
 export const logsOf = (pod: Pod, configMap: string): readonly PodLogKey[] =>
   containersWith(pod, configMap).flatMap(container => {
     const key = { namespace: pod.metadata.namespace ?? '', pod: pod.metadata.name, container };
@@ -28,15 +28,15 @@ interface Verdict {
 }
 
 const loaded = /plugin\/reload: Running configuration /;
-/** CoreDNS repeats this line every 30 seconds until the braces are right. It does not say when they are. */
+/** CoreDNS repeats this line every 30 seconds until the braces are right. It does not log the repair. */
 const unparsed = /plugin\/reload: Corefile parse failed: (.*)/;
 const unloaded =
   /plugin\/reload: Corefile changed but reload failed: (?:starting with listener file descriptors: )?(.*)/;
-/** With such a line, CoreDNS ends at its start. Other lines of plugins begin with a level: `[ERROR] plugin/...`. */
+/** With such a line, CoreDNS exits at startup. Other lines of plugins begin with a level: `[ERROR] plugin/...`. */
 const notStarted = /^(\S*Corefile:\d+ - .*|plugin\/(?!kubernetes:).*)/;
 
 /**
- * Finds what CoreDNS last said about its Corefile. Undefined: the logs do not say.
+ * Finds the last log message of CoreDNS about its Corefile. Undefined: the logs have none.
  * https://coredns.io/plugins/reload/
  */
 export function verdictIn(
@@ -56,18 +56,18 @@ export function verdictIn(
   return undefined;
 }
 
-/** Does a Corefile use a plugin? Undefined: only a file that the Corefile imports can say. */
+/** Does a Corefile use a plugin? Undefined: an imported file may use the plugin. */
 export function hasPlugin(corefile: string, plugin: string): boolean | undefined {
   const names = pluginsIn(corefile).map(({ name }) => name);
   if (names.includes(plugin)) return true;
   return /^\s*import\s/m.test(corefile) ? undefined : false;
 }
 
-/** The answers of DNS that say that a name does not exist, or that the server cannot answer. */
+/** The DNS response codes of errors. */
 const errors = ['NXDOMAIN', 'SERVFAIL', 'REFUSED'];
 
 /**
- * The Services that Pods cannot find, because another plugin answers for them with an error. The order in the Corefile does
+ * The Services that do not resolve, because another plugin returns an error for them. The order in the Corefile does
  * not matter: `template` and `hosts` always come before `kubernetes`.
  * https://coredns.io/plugins/template/
  * https://coredns.io/plugins/hosts/
@@ -99,7 +99,7 @@ type Hides = (host: string) => boolean;
 const answersFor = (host: string, own: readonly string[], { zones }: CorefilePlugin): boolean =>
   (own.length > 0 ? own : zones).some(zone => isInZone(host, zone));
 
-/** The plugin refuses all names that are not in its file. `fallthrough` passes these names on, or only those of some zones. */
+/** `hosts` fails all names that are not in its file. `fallthrough` passes them on, for all zones or for some. */
 function hostsHides(plugin: CorefilePlugin): Hides {
   const [, ...own] = plugin.args;
   const [fallthrough, ...passed] = plugin.options.find(([name]) => name === 'fallthrough') ?? [];
@@ -108,7 +108,7 @@ function hostsHides(plugin: CorefilePlugin): Hides {
   return host => answersFor(host, own, plugin) && !passesOn(host);
 }
 
-/** The plugin answers with an error if the name matches. Only questions for IPv4 addresses count. */
+/** `template` returns its rcode if the name matches. Only A queries count. */
 function templateHides(plugin: CorefilePlugin): Hides {
   const { options } = plugin;
   const [, type = '', ...own] = plugin.args;
@@ -120,7 +120,7 @@ function templateHides(plugin: CorefilePlugin): Hides {
     isError && answersFor(host, own, plugin) && (matchesAll || patterns.some(pattern => pattern.test(`${host}.`)));
 }
 
-/** A pattern of Go. Empty if JavaScript cannot read the pattern. */
+/** Converts a Go regular expression. Empty if JavaScript cannot parse it. */
 function patternOf(text: string): readonly RegExp[] {
   try {
     return [new RegExp(text.replaceAll('(?P<', '(?<'))];

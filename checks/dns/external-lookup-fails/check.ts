@@ -6,7 +6,7 @@ const corefile = { kind: 'ConfigMap', namespace: 'kube-system', name: 'coredns' 
 
 export default defineCheck({
   version: 1,
-  title: 'Every Pod can look up names outside of the cluster',
+  title: 'Every Pod can resolve external names',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/',
@@ -16,7 +16,7 @@ export default defineCheck({
   enriches: [Pod],
   options: {
     externalNames: {
-      description: 'Names to look up. A cluster without internet needs names of its own network, or []',
+      description: 'External names to resolve. Without internet access, set names of your own network, or []',
       type: 'array',
       items: { type: 'string' },
       default: ['kubernetes.io'],
@@ -24,19 +24,19 @@ export default defineCheck({
   },
   messages: {
     upstreamFails: {
-      text: 'sends lookups of outside names to servers that do not answer ({reason}), although {server} answers',
-      repair: 'kubectl edit {object}  # correct the servers after "forward ."',
+      text: 'forwards external names to upstream nameservers that do not answer ({reason}), although {server} answers',
+      repair: 'kubectl edit {object}  # correct the nameservers after "forward ."',
     },
     unanswered: {
-      text: 'cannot look up {name} ({reason})',
+      text: 'cannot resolve {name} ({reason})',
       severity: 'medium',
-      repair: 'kubectl get {object} -o yaml  # "forward ." names the servers. Do they answer?',
+      repair: 'kubectl get {object} -o yaml  # test the upstream nameservers after "forward ."',
     },
     nothingAnswers: {
-      text: 'cannot look up {name} ({reason}), and the name servers of the Nodes cannot either',
+      text: 'cannot resolve {name} ({reason}), and the nameservers of the Nodes cannot either',
       severity: 'low',
       repair:
-        'Without internet, set externalNames of this check to a name that must resolve. Otherwise, repair the name servers.',
+        'Without internet access, set the option externalNames to a name that must resolve. Otherwise, repair the nameservers.',
     },
   },
   causedBy: { 'dns/node-resolv-conf-loopback': 'related', 'network/host-sysctl-wrong': 'related' },
@@ -44,7 +44,7 @@ export default defineCheck({
   examine(configMap, { options, read, report, settings, skip }) {
     if (!configMap) return skip('does not exist');
     const { name, namespace } = configMap.metadata;
-    if (name !== corefile.name || namespace !== corefile.namespace) return skip('is not the configuration of CoreDNS');
+    if (name !== corefile.name || namespace !== corefile.namespace) return skip('is not the CoreDNS ConfigMap');
     const externalNames: readonly string[] = options.externalNames;
     if (externalNames.length === 0) return skip('the option externalNames is empty');
     const [place] = read(ProbePlaces, {}).places;
@@ -52,7 +52,7 @@ export default defineCheck({
     const inside = { from, name: `kubernetes.default.svc.${settings.clusterDomain}` };
     const keys = externalNames.map(external => ({ from, name: external }));
     prefetch(read, ProbeLookup, [inside, ...keys]);
-    // The Pod of a run alone does not see the name servers of its Node.
+    // Only a probe Pod sees the nameservers of its Node. The Pod of the run does not.
     const canCompare = place?.service !== undefined;
     if (canCompare) prefetch(read, IsolatedPod, [{ node: from }]);
     if (read(ProbeLookup, inside).addresses.length === 0) return skip('cluster DNS answers no lookup at all');
@@ -74,7 +74,7 @@ export default defineCheck({
   },
 });
 
-/** Why no attempt got an answer. Undefined: there was one. That a name does not exist is an answer too. */
+/** Why no attempt got an answer. Undefined: an attempt got an answer. NXDOMAIN is an answer too. */
 const whyUnanswered = ({ addresses, failures }: Lookup): string | undefined =>
   addresses.length > 0 || failures.some(reason => reason === 'NXDOMAIN' || reason === 'no address')
     ? undefined

@@ -6,9 +6,21 @@ const on = 'ConfigMap kube-system/coredns';
 export default defineContract(check, {
   pass: ['pass-answered', 'pass-nxdomain', 'pass-own-pod'],
   fail: {
-    'fail-upstream': [{ on, message: 'upstreamFails' }],
-    'fail-own-pod': [{ on, message: 'unanswered' }],
-    'fail-everywhere': [{ on, message: 'nothingAnswers' }],
+    'fail-upstream': [
+      {
+        on,
+        message: 'upstreamFails',
+        text: 'forwards external names to upstream nameservers that do not answer (SERVFAIL), although 10.0.0.53 answers',
+      },
+    ],
+    'fail-own-pod': [{ on, message: 'unanswered', text: 'cannot resolve kubernetes.io (SERVFAIL)' }],
+    'fail-everywhere': [
+      {
+        on,
+        message: 'nothingAnswers',
+        text: 'cannot resolve kubernetes.io (SERVFAIL), and the nameservers of the Nodes cannot either',
+      },
+    ],
   },
   notApplicable: ['na-no-config', 'na-other-config', 'na-cluster-dns-fails'],
   inconclusive: ['inconclusive-not-recorded'],

@@ -12,7 +12,7 @@ import {
 
 export default defineCheck({
   version: 1,
-  title: 'Every Pod that names a Service asks cluster DNS',
+  title: 'Every Pod that refers to a Service has a dnsPolicy that uses cluster DNS',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/#pod-s-dns-policy',
@@ -22,11 +22,11 @@ export default defineCheck({
   since: { written: 'spec' },
   messages: {
     asksNode: {
-      text: 'container {container} is told to reach {service}, and asks the DNS server of its Node, which seldom knows Services',
+      text: 'container {container} is configured to reach {service}, but uses the nameservers of its Node, which rarely resolve Services',
       confidence: 'suspected',
     },
     asksOthers: {
-      text: 'container {container} is told to reach {service}, and asks {servers} in place of cluster DNS',
+      text: 'container {container} is configured to reach {service}, but uses {servers} instead of cluster DNS',
       confidence: 'suspected',
     },
   },
@@ -36,14 +36,15 @@ export default defineCheck({
     const { containers = [], dnsConfig, dnsPolicy = 'ClusterFirst', hostNetwork, initContainers = [] } = pod.spec ?? {};
     if (pod.metadata.annotations?.['kubernetes.io/config.mirror']) return skip('is a static Pod');
     const asksNode = dnsPolicy === 'Default' || (dnsPolicy === 'ClusterFirst' && hostNetwork === true);
-    if (!asksNode && dnsPolicy !== 'None') return skip('asks cluster DNS');
+    if (!asksNode && dnsPolicy !== 'None') return skip('uses cluster DNS');
     const servers = dnsConfig?.nameservers ?? [];
     const dns = list(Service).find(service => isDnsService(service, settings, { derive }));
-    // A node-local cache of cluster DNS has a link-local address.
+    // A node-local cache of cluster DNS has a link-local IP address.
     const isOfCluster = (server: string): boolean =>
       server.startsWith('169.254.') || dns?.spec?.clusterIPs?.includes(server) || server === dns?.spec?.clusterIP;
-    if (servers.length > 0 && (!dns || servers.some(isOfCluster))) return skip('names its DNS servers');
-    if (containers.length === 0) return cannotTell('names no container');
+    if (servers.length > 0 && (!dns || servers.some(isOfCluster)))
+      return skip('sets nameservers that may be cluster DNS');
+    if (containers.length === 0) return cannotTell('has no container');
     for (const container of [...initContainers, ...containers])
       for (const service of servicesIn(container, pod, { get })) {
         const [{ name = '' }, ref] = [container, formatRef(toRef(service))];
@@ -58,17 +59,17 @@ export default defineCheck({
 /** Matches hosts such as `db.shop.svc`, and the host of a URL. */
 const host = /(?:^|[^\w.-])([a-z][a-z0-9-]*)\.([a-z0-9-]+)\.svc\b|:\/\/([a-z][a-z0-9-]*)(?:\.([a-z0-9-]+))?(?![\w.-])/g;
 
-/** Such arguments name a host without looking it up. */
+/** Such arguments contain a host that is never resolved. */
 const notLookedUp = /issuer|audience/i;
 
-/** The Services that a container is told to reach. The Services of the Pod itself are left out. */
+/** The Services that a container is configured to reach. The Services of the Pod itself are left out. */
 const servicesIn = (
   container: Container,
   { metadata }: Pod,
   { get }: Pick<Reader<typeof Service>, 'get'>,
 ): readonly Service[] => {
-  const inVariables = addressesInEnvironment(container).map(address => `tcp://${address}`);
-  const hosts = [...(container.command ?? []), ...(container.args ?? []), ...inVariables]
+  const inEnvironment = addressesInEnvironment(container).map(address => `tcp://${address}`);
+  const hosts = [...(container.command ?? []), ...(container.args ?? []), ...inEnvironment]
     .filter(word => !notLookedUp.test(word))
     .flatMap(word => [...word.matchAll(host)])
     .map(([, fullName, fullNamespace, name = fullName, namespace = fullNamespace ?? metadata.namespace]) => ({

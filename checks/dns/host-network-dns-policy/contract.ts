@@ -10,7 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'asksNode',
-        text: 'container agent is told to reach Service shop/collector, and asks the DNS server of its Node, which seldom knows Services',
+        text: 'container agent is configured to reach Service shop/collector, but uses the nameservers of its Node, which rarely resolve Services',
       },
     ],
     'fail-url': [{ on, message: 'asksNode' }],
@@ -20,7 +20,7 @@ export default defineContract(check, {
       {
         on,
         message: 'asksOthers',
-        text: 'container agent is told to reach Service shop/collector, and asks 8.8.8.8 in place of cluster DNS',
+        text: 'container agent is configured to reach Service shop/collector, but uses 8.8.8.8 instead of cluster DNS',
       },
     ],
     'fail-policy-default': [{ on, message: 'asksNode' }],
@@ -36,11 +36,11 @@ export default defineContract(check, {
   ],
   inconclusive: ['inconclusive-no-container'],
   healthyWithout: {
-    'Pod spec.dnsPolicy': 'the default policy asks cluster DNS',
-    'Pod spec.hostNetwork': 'a Pod with a network of its own asks cluster DNS',
-    'Pod **.(args[])': 'a container that names no Service needs no cluster DNS',
-    'Pod **.(command[])': 'a container that names no Service needs no cluster DNS',
-    'Pod **.(env[])': 'a container that names no Service needs no cluster DNS',
-    'Pod spec.(initContainers[])': 'a container that names no Service needs no cluster DNS',
+    'Pod spec.dnsPolicy': 'the default dnsPolicy uses cluster DNS',
+    'Pod spec.hostNetwork': 'a Pod without hostNetwork uses cluster DNS',
+    'Pod **.(args[])': 'a container that refers to no Service needs no cluster DNS',
+    'Pod **.(command[])': 'a container that refers to no Service needs no cluster DNS',
+    'Pod **.(env[])': 'a container that refers to no Service needs no cluster DNS',
+    'Pod spec.(initContainers[])': 'a container that refers to no Service needs no cluster DNS',
   },
 });

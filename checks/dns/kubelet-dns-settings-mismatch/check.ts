@@ -1,13 +1,13 @@
 import { KubeletConfigz } from 'kubefault/documents';
 import { ConfigMap, Node, Pod, Service } from 'kubefault/resources';
-import { condition, defineCheck, isBeingDeleted, isLive, plural, type Reader } from 'kubefault/sdk';
+import { defineCheck, isBeingDeleted, isLive, isUnready, plural, type Reader } from 'kubefault/sdk';
 import { type ClusterDns, mismatches, zonesOfCorefile } from './facts.ts';
 
 const corefile = { namespace: 'kube-system', name: 'coredns' } as const;
 
 export default defineCheck({
   version: 1,
-  title: 'Every Ready Node hands its Pods the address and the domain of cluster DNS',
+  title: 'Every Ready Node has a clusterDNS and a clusterDomain that match cluster DNS',
   severity: 'high',
   profile: 'platform',
   reference:
@@ -19,36 +19,37 @@ export default defineCheck({
   keeps: ['ConfigMap kube-system/coredns data.Corefile'],
   options: {
     localCacheAddresses: {
-      description: 'Addresses of a node-local DNS cache, which are right as well',
+      description: 'IP addresses of a node-local DNS cache, which are also valid in clusterDNS',
       type: 'array',
       items: { type: 'string' },
       default: ['169.254.20.10'],
     },
   },
   messages: {
-    noServer: 'hands its Pods no DNS server: clusterDNS is empty, and cluster DNS is at {wanted}',
-    otherServer: 'hands its Pods {found} for DNS, and cluster DNS is at {wanted}',
+    noServer: 'has an empty clusterDNS in its kubelet configuration, but cluster DNS is at {wanted}',
+    otherServer: 'gives its Pods the nameserver {found} (clusterDNS), but cluster DNS is at {wanted}',
     otherDomain: {
-      text: 'hands its Pods the domain {found}, and cluster DNS answers for {wanted}',
+      text: 'gives its Pods the domain {found} (clusterDomain), but cluster DNS serves {wanted}',
       repair:
         'Set clusterDomain to {wanted} in /var/lib/kubelet/config.yaml on Node {object.name}, then restart its kubelet.',
     },
     everyNode: {
-      text: 'is not what the kubelet of any Ready Node hands to its Pods ({nodes})',
+      text: 'does not match the clusterDNS and clusterDomain of any Ready Node ({nodes})',
       severity: 'critical',
-      repair: 'Change cluster DNS, not each Node: give it the address or the domain that the kubelets hand out.',
+      repair:
+        'Change cluster DNS, not each Node: use the ClusterIP or the domain that the kubelets are configured with.',
     },
   },
   repair: 'Set clusterDNS to {wanted} in /var/lib/kubelet/config.yaml on Node {object.name}, then restart its kubelet.',
 
   examine(node, { cannotTell, derive, get, options, read, report, settings, skip }) {
     const { name } = node.metadata;
-    if (!isReady(node)) return skip('is not Ready, or is being deleted');
+    if (!isExamined(node)) return skip('is NotReady, or is being deleted');
     const config = read(KubeletConfigz, { node: name });
     const at = { namespace: settings.dns.namespace, name: settings.dns.service };
     const { clusterIP, clusterIPs = [clusterIP ?? ''] } = get(Service, at)?.spec ?? {};
     const addresses = clusterIPs.filter(address => address !== '' && address !== 'None');
-    if (addresses.length === 0) return cannotTell('the Service of cluster DNS does not exist, or has no address');
+    if (addresses.length === 0) return cannotTell('the cluster DNS Service does not exist, or has no ClusterIP');
     const configMap = get(ConfigMap, corefile);
     const zones = configMap ? zonesOfCorefile(configMap.data?.['Corefile'] ?? '') : [];
     const dns: ClusterDns = { addresses, accepted: [...addresses, ...options.localCacheAddresses], zones };
@@ -56,7 +57,7 @@ export default defineCheck({
     const found = mismatches(config, dns);
     for (const { message, data } of found) report(message, data, { key: data.found });
     if (zones.length === 0 && (configMap || config.clusterDomain !== settings.clusterDomain))
-      cannotTell('no Corefile says which domain cluster DNS answers for');
+      cannotTell('no Corefile shows which domain cluster DNS serves');
     const ready = derive(readyNodes);
     if (found.length === 0 || ready[0]?.metadata.name !== name) return;
     // Each Node reads the configuration of its kubelet too, so the runner has fetched all configurations by now.
@@ -66,21 +67,20 @@ export default defineCheck({
 
   evidence: ({ metadata: { name: node } }, { list, read }) => {
     const { clusterDNS = [], clusterDomain = '(none)' } = read(KubeletConfigz, { node });
-    const pods = list(Pod, { node }).filter(pod => isLive(pod) && asksClusterDns(pod));
+    const pods = list(Pod, { node }).filter(pod => isLive(pod) && usesClusterDns(pod));
     return [
       `clusterDNS: ${clusterDNS.join(', ') || '(none)'}; clusterDomain: ${clusterDomain}`,
-      `Pods on it that ask cluster DNS: ${pods.length}`,
+      `Pods on this Node that use cluster DNS: ${pods.length}`,
     ];
   },
 });
 
 /** If a Node has no Ready condition, the check still examines the Node. */
-const isReady = (node: Node): boolean =>
-  !isBeingDeleted(node) && !['False', 'Unknown'].includes(condition(node, 'Ready')?.status ?? '');
+const isExamined = (node: Node): boolean => !isBeingDeleted(node) && !isUnready(node);
 
 /** A fact for `derive`. */
-const readyNodes = ({ list }: Reader<typeof Node>): readonly Node[] => list(Node).filter(isReady);
+const readyNodes = ({ list }: Reader<typeof Node>): readonly Node[] => list(Node).filter(isExamined);
 
 /** https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/#pod-s-dns-policy */
-const asksClusterDns = ({ spec }: Pod): boolean =>
+const usesClusterDns = ({ spec }: Pod): boolean =>
   spec?.dnsPolicy === 'ClusterFirstWithHostNet' || (spec?.dnsPolicy === 'ClusterFirst' && !spec.hostNetwork);

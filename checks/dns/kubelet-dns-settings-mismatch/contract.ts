@@ -17,24 +17,38 @@ export default defineContract(check, {
   ],
   fail: {
     'fail-other-address': [
-      { on, message: 'otherServer', text: 'hands its Pods 10.96.0.99 for DNS, and cluster DNS is at 10.96.0.10' },
+      {
+        on,
+        message: 'otherServer',
+        text: 'gives its Pods the nameserver 10.96.0.99 (clusterDNS), but cluster DNS is at 10.96.0.10',
+      },
     ],
     'fail-second-address': [
-      { on, message: 'otherServer', text: 'hands its Pods 8.8.8.8 for DNS, and cluster DNS is at 10.96.0.10' },
+      {
+        on,
+        message: 'otherServer',
+        text: 'gives its Pods the nameserver 8.8.8.8 (clusterDNS), but cluster DNS is at 10.96.0.10',
+      },
     ],
-    'fail-no-address': [{ on, message: 'noServer' }],
+    'fail-no-address': [
+      {
+        on,
+        message: 'noServer',
+        text: 'has an empty clusterDNS in its kubelet configuration, but cluster DNS is at 10.96.0.10',
+      },
+    ],
     'fail-other-domain': [
       {
         on,
         message: 'otherDomain',
-        text: 'hands its Pods the domain corp.internal, and cluster DNS answers for cluster.local',
+        text: 'gives its Pods the domain corp.internal (clusterDomain), but cluster DNS serves cluster.local',
       },
     ],
     'fail-no-domain': [
       {
         on,
         message: 'otherDomain',
-        text: 'hands its Pods the domain (none), and cluster DNS answers for cluster.local',
+        text: 'gives its Pods the domain (none) (clusterDomain), but cluster DNS serves cluster.local',
       },
     ],
     'fail-domain-of-corefile-changed': [
@@ -42,12 +56,16 @@ export default defineContract(check, {
       { on: 'Service kube-system/kube-dns', message: 'everyNode' },
     ],
     'fail-service-made-anew': [
-      { on, message: 'otherServer' },
+      {
+        on,
+        message: 'otherServer',
+        evidence: ['clusterDNS: 10.96.0.10; clusterDomain: cluster.local', 'Pods on this Node that use cluster DNS: 1'],
+      },
       { on: 'Node worker-2', message: 'otherServer' },
       {
         on: 'Service kube-system/kube-dns',
         message: 'everyNode',
-        text: 'is not what the kubelet of any Ready Node hands to its Pods (2 Nodes)',
+        text: 'does not match the clusterDNS and clusterDomain of any Ready Node (2 Nodes)',
       },
     ],
     'fail-other-node-unread': [{ on, message: 'otherServer' }],
@@ -73,6 +91,6 @@ export default defineContract(check, {
     },
   },
   healthyWithout: {
-    'Document json.kubeletconfig.clusterDNS[]': 'without the wrong address the right one is left',
+    'Document json.kubeletconfig.clusterDNS[]': 'without the wrong nameserver, only the right nameserver is left',
   },
 });

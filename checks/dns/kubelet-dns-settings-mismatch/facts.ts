@@ -6,7 +6,7 @@ export interface ClusterDns {
   readonly addresses: readonly string[];
   /** The addresses that a kubelet may give to its Pods: `addresses`, and the addresses of node-local caches. */
   readonly accepted: readonly string[];
-  /** The domains that cluster DNS answers for. Empty: unknown, so domains are not compared. */
+  /** The domains that cluster DNS serves. Empty: unknown, so domains are not compared. */
   readonly zones: readonly string[];
 }
 
@@ -52,7 +52,7 @@ const canonical = (address: string): string => {
 const plain = (domain: string): string => domain.toLowerCase().replace(/\.$/, '');
 
 /**
- * The domains that the plugin `kubernetes` answers for, without reverse zones. The arguments of the plugin name the
+ * The domains that the `kubernetes` plugin serves, without reverse zones. The arguments of the plugin name the
  * domains. If the plugin has no arguments, the domains of its server block count. Imports and variables are not
  * resolved.
  * https://coredns.io/plugins/kubernetes/

@@ -6,6 +6,7 @@ import {
   isBeingDeleted,
   isInCrashLoop,
   isLive,
+  isUnready,
   isVirtualNode,
   later,
   podsNotRunning,
@@ -15,7 +16,7 @@ import {
 
 export default defineCheck({
   version: 1,
-  title: 'Every Node that should run a node-local DNS cache has a Ready one',
+  title: 'Every Node that should run a node-local DNS cache has a Ready cache Pod',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/nodelocaldns/',
@@ -34,7 +35,7 @@ export default defineCheck({
   messages: {
     down: {
       text: 'has no Ready Pod of its DNS cache {cache}, so its Pods may not resolve any name: {problem}',
-      repair: 'kubectl -n {namespace} describe {suspect}  # repair what its events name',
+      repair: 'kubectl -n {namespace} describe {suspect}  # repair what the events report',
     },
   },
   causedBy: {
@@ -49,26 +50,25 @@ export default defineCheck({
       set => options.caches.includes(set.metadata.name) && !isBeingDeleted(set) && daemonSetSuits(set, node),
     );
     if (caches.length === 0) return skip('needs no DNS cache');
-    if (isVirtualNode(node)) return skip('represents a service instead of a machine');
+    if (isVirtualNode(node)) return skip('is a virtual Node');
     const ready = condition(node, 'Ready');
-    if (ready?.status === 'False' || ready?.status === 'Unknown') return skip('is not Ready');
-    if (ready?.status !== 'True') return cannotTell('does not say whether it is Ready');
+    if (isUnready(node)) return skip('is NotReady');
+    if (ready?.status !== 'True') return cannotTell('its Ready condition is not reported');
     for (const set of caches) {
       const { name, namespace = '' } = set.metadata;
       const pods = list(Pod, { namespace, owner: toRef(set), node: node.metadata.name }).filter(isLive);
       // The usual manifest has no readiness probe, so a crashing Pod is Ready for a moment after each start.
       if (pods.some(pod => !unreadiness(pod) && !isInCrashLoop(pod, older))) continue;
       const [pod] = pods;
-      const { problem, since } = (pod && unreadiness(pod)) ?? {
-        problem: pod ? 'its Pod crashes again and again' : 'it has no Pod there',
-        since: undefined,
-      };
+      const fallback = pod ? 'the Pod keeps crashing' : 'the DaemonSet has no Pod on this Node';
+      const { problem, since } = (pod && unreadiness(pod)) ?? { problem: fallback, since: undefined };
+      const cache = `${namespace}/${name}`;
       const suspect = pod ? `pod ${pod.metadata.name}` : `daemonset ${name}`;
       report(
         'down',
-        { cache: `${namespace}/${name}`, problem, namespace, suspect },
+        { cache, problem, namespace, suspect },
         {
-          key: `${namespace}/${name}`,
+          key: cache,
           since: since && later(since, ready.lastTransitionTime),
           related: [...pods, set].map(toRef),
           ...(pod && isInCrashLoop(pod, older) && { grace: 0 }),

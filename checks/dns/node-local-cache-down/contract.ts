@@ -19,6 +19,6 @@ export default defineContract(check, {
   notApplicable: ['na-alone', 'na-no-cache', 'na-left-out', 'na-node-not-ready', 'na-virtual', 'na-being-deleted'],
   inconclusive: ['inconclusive-no-pod', 'inconclusive-node-ready-just-now', 'inconclusive-no-condition'],
   healthyWithout: {
-    'Pod status.(containerStatuses[].lastState.terminated)': 'a Pod that is Ready and of which no crash is known runs',
+    'Pod status.(containerStatuses[].lastState.terminated)': 'a Ready Pod without a recorded crash is healthy',
   },
 });

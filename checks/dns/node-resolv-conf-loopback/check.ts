@@ -4,7 +4,7 @@ import { defineCheck, isLive, needsFurtherPods, placeOn, plural } from 'kubefaul
 
 export default defineCheck({
   version: 1,
-  title: 'Every Node gives its Pods a name server outside of the Pod',
+  title: 'No Node gives its Pods a resolv.conf with only loopback nameservers',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/#known-issues',
@@ -12,14 +12,14 @@ export default defineCheck({
   reads: [Pod],
   documents: [IsolatedPod, ProbePlaces],
   messages: {
-    loopback: 'gives Pods with dnsPolicy Default only name servers that they cannot reach: {servers}',
+    loopback: 'gives Pods with dnsPolicy Default no reachable nameserver: resolv.conf has {servers}',
     inUse: {
-      text: 'gives Pods with dnsPolicy Default only name servers that they cannot reach: {servers}. {pods} need them',
+      text: 'gives Pods with dnsPolicy Default no reachable nameserver, which affects {pods}: resolv.conf has {servers}',
       severity: 'high',
     },
   },
   repair:
-    'Set resolvConf: /run/systemd/resolve/resolv.conf in /var/lib/kubelet/config.yaml, restart the kubelet, then delete these Pods.',
+    'Set resolvConf: /run/systemd/resolve/resolv.conf in /var/lib/kubelet/config.yaml, restart the kubelet, then delete the affected Pods.',
 
   examine(node, { cannotTell, list, read, report, skip }) {
     const place = placeOn(node, { cannotTell, read, skip });

@@ -6,11 +6,25 @@ const on = 'Node worker-1';
 export default defineContract(check, {
   pass: ['pass-real-server'],
   fail: {
-    'fail-loopback': [{ on, message: 'loopback' }],
+    'fail-loopback': [
+      {
+        on,
+        message: 'loopback',
+        text: 'gives Pods with dnsPolicy Default no reachable nameserver: resolv.conf has 127.0.0.53',
+      },
+    ],
     'fail-no-server': [{ on, message: 'loopback' }],
-    'fail-in-use': [{ on, message: 'inUse' }],
+    'fail-in-use': [
+      {
+        on,
+        message: 'inUse',
+        text: 'gives Pods with dnsPolicy Default no reachable nameserver, which affects 1 Pod: resolv.conf has 127.0.0.53',
+      },
+    ],
   },
   notApplicable: ['na-outside-of-sample', 'na-own-pod'],
   inconclusive: ['inconclusive-no-pod', 'inconclusive-not-recorded'],
-  healthyWithout: { 'Document json.(places[].service)': 'without a Service, the Pod of the run tests alone' },
+  healthyWithout: {
+    'Document json.(places[].service)': 'a run without probe Pods cannot read the resolv.conf of a Node',
+  },
 });

@@ -1,9 +1,9 @@
 import { Event, Node, Pod } from 'kubefault/resources';
 import { defineCheck, earliest, eventTimes, excerpt, isLive, podEvents, type Reader, toRef } from 'kubefault/sdk';
 
-/** The two kinds of entries that the kubelet drops, and the member of dnsConfig that can add such entries. */
+/** The two kinds of entries that the kubelet drops, and the field of dnsConfig that can add such entries. */
 const kinds = [
-  { what: 'DNS servers', dropped: /^Nameserver limits were exceeded.*?(?: is: (.*))?$/s, member: 'nameservers' },
+  { what: 'nameservers', dropped: /^Nameserver limits were exceeded.*?(?: is: (.*))?$/s, member: 'nameservers' },
   { what: 'search domains', dropped: /^Search Line limits were exceeded.*?(?: is: (.*))?$/s, member: 'searches' },
 ] as const;
 
@@ -13,7 +13,7 @@ const hasDroppedEntries = ({ list }: Pick<Reader<typeof Event>, 'list'>): boolea
 
 export default defineCheck({
   version: 1,
-  title: 'No Node and no Pod names more DNS servers or search domains than a Pod can use',
+  title: 'No Node or Pod exceeds the resolv.conf limits for nameservers and search domains',
   severity: 'low',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/#known-issues',
@@ -21,15 +21,15 @@ export default defineCheck({
   ignores: ['being-deleted'],
   reads: [Pod, Event],
   options: {
-    window: { description: 'How far events are looked back at', type: 'string', format: 'duration', default: '1h' },
+    window: { description: 'An older event does not count', type: 'string', format: 'duration', default: '1h' },
   },
   messages: {
     node: {
-      text: 'has more {what} in its resolv.conf than a Pod can use, and its Pods only get {left}',
-      repair: 'Shorten the file that resolvConf of the kubelet names, then replace the Pods with dnsPolicy Default.',
+      text: 'has more {what} in its resolv.conf than a Pod can use (DNSConfigForming), so its Pods only get {left}',
+      repair: 'Shorten the resolvConf file of the kubelet, then replace the Pods with dnsPolicy Default.',
     },
     pod: {
-      text: 'has more {what} than a Pod can use, and only gets {left}',
+      text: 'has more {what} than a Pod can use (DNSConfigForming), so it only gets {left}',
       repair: 'kubectl edit {object}  # remove entries from dnsConfig.{member}',
     },
   },
@@ -44,7 +44,7 @@ export default defineCheck({
           .filter(({ message = '', reason }) => reason === 'DNSConfigForming' && dropped.test(message))
           .map(event => ({ ...eventTimes(event), message: event.message ?? '' }))
           .filter(({ last }) => last === undefined || !older(last, options.window));
-        const left = excerpt(dropped.exec(events.at(-1)?.message ?? '')?.[1] ?? 'a part');
+        const left = excerpt(dropped.exec(events.at(-1)?.message ?? '')?.[1] ?? 'some of them');
         const since = earliest(events.flatMap(({ first }) => first ?? []));
         return events.length > 0 ? [{ pod, left, since }] : [];
       });

@@ -10,7 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'node',
-        text: 'has more DNS servers in its resolv.conf than a Pod can use, and its Pods only get 1.1.1.1 1.0.0.1 8.8.8.8',
+        text: 'has more nameservers in its resolv.conf than a Pod can use (DNSConfigForming), so its Pods only get 1.1.1.1 1.0.0.1 8.8.8.8',
       },
     ],
     'fail-many-search-domains': [{ on, message: 'node' }],
@@ -18,15 +18,15 @@ export default defineContract(check, {
       {
         on: 'Pod kube-system/coredns-1',
         message: 'pod',
-        text: 'has more search domains than a Pod can use, and only gets shop.svc.cluster.local svc.cluster.local cluster.local',
+        text: 'has more search domains than a Pod can use (DNSConfigForming), so it only gets shop.svc.cluster.local svc.cluster.local cluster.local',
       },
     ],
   },
   notApplicable: ['na-being-deleted'],
   healthyWithout: {
     'Pod spec.nodeName': 'a Pod without a Node has no resolv.conf yet',
-    'Event (involvedObject.name)': 'the event is about something else',
-    'Event message': 'an event without its text may say anything',
-    'Event reason': 'the event says something else',
+    'Event (involvedObject.name)': 'the event is about another object',
+    'Event message': 'an event without a message reports no exceeded limit',
+    'Event reason': 'only DNSConfigForming events report an exceeded limit',
   },
 });

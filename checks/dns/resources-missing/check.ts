@@ -3,28 +3,29 @@ import { clusterDns, defineCheck, isDnsService, matches, plural, toRef } from 'k
 
 export default defineCheck({
   version: 1,
-  title: 'A Service of cluster DNS exists',
+  title: 'A cluster DNS Service exists',
   severity: 'critical',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/#is-dns-service-up',
   subject: Service,
   expects: [{ kind: 'Service', namespace: 'kube-system', name: 'kube-dns' }],
   reads: [Pod],
-  messages: { noService: 'does not exist, so nobody reaches {pods} of cluster DNS' },
-  repair: 'Create the Service again, with the clusterIP that the kubelets have under clusterDNS.',
+  messages: { noService: 'does not exist, so no DNS query reaches {pods} of cluster DNS' },
+  repair: 'Create the Service again, with clusterIP set to the clusterDNS of the kubelets.',
 
   examine(service, { derive, list, report, settings, skip }) {
     if (service)
-      return isDnsService(service, settings, { derive }) ? undefined : skip('is not the Service of cluster DNS');
+      return isDnsService(service, settings, { derive }) ? undefined : skip('is not the cluster DNS Service');
     const services = list(Service);
-    if (services.some(other => isDnsService(other, settings, { derive }))) return skip('has another name here');
+    if (services.some(other => isDnsService(other, settings, { derive })))
+      return skip('has another name in this cluster');
     const pods = clusterDns(settings, { list }).live();
-    if (pods.length === 0) return skip('is not needed, because no Pod of cluster DNS exists');
-    const leadsToDns = ({ metadata, spec }: Service): boolean =>
+    if (pods.length === 0) return skip('is not needed, because no cluster DNS Pod exists');
+    const targetsDns = ({ metadata, spec }: Service): boolean =>
       metadata.namespace === settings.dns.namespace &&
       Object.keys(spec?.selector ?? {}).length > 0 &&
       pods.some(pod => matches({ matchLabels: spec?.selector ?? {} }, pod.metadata.labels));
-    if (services.some(leadsToDns)) return skip('has another name here');
+    if (services.some(targetsDns)) return skip('has another name in this cluster');
     report('noService', { pods: `the ${plural(pods.length, 'Pod')}` }, { related: pods.map(toRef) });
   },
 });

@@ -3,7 +3,7 @@ import { configuredAddresses, defineCheck, formatRef, servicesIn } from 'kubefau
 
 export default defineCheck({
   version: 1,
-  title: 'Every Pod with DNS settings of its own can resolve the short names that it uses',
+  title: 'Every Pod with dnsPolicy None can resolve the short names that it uses',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/#pod-dns-config',
@@ -13,7 +13,7 @@ export default defineCheck({
   since: { written: 'spec' },
   messages: {
     notSearched: {
-      text: 'container {container} is told to reach {host}, and no search domain of the Pod makes that {name}',
+      text: 'container {container} is configured to reach {host}, but no search domain of the Pod expands this name to {name}',
       confidence: 'suspected',
     },
   },
@@ -22,7 +22,7 @@ export default defineCheck({
   examine(pod, { cannotTell, get, report, settings, skip }) {
     const { containers = [], dnsConfig = {}, dnsPolicy, initContainers = [] } = pod.spec ?? {};
     if (dnsPolicy !== 'None') return skip('has the search domains of the cluster');
-    if (containers.length === 0) return cannotTell('names no container');
+    if (containers.length === 0) return cannotTell('has no container');
     const searches = (dnsConfig.searches ?? []).map(domain => domain.replace(/\.$/, ''));
     for (const container of [...initContainers, ...containers])
       for (const address of configuredAddresses(container)) {

@@ -6,13 +6,19 @@ const on = 'Pod shop/cart-1';
 export default defineContract(check, {
   pass: ['pass-search-domain', 'pass-full-name', 'pass-no-service'],
   fail: {
-    'fail-short-name': [{ on, message: 'notSearched' }],
+    'fail-short-name': [
+      {
+        on,
+        message: 'notSearched',
+        text: 'container cart is configured to reach db, but no search domain of the Pod expands this name to db.shop.svc.cluster.local',
+      },
+    ],
     'fail-with-namespace': [{ on, message: 'notSearched' }],
   },
   notApplicable: ['na-cluster-first', 'na-finished'],
   inconclusive: ['inconclusive-no-container'],
   healthyWithout: {
-    'Pod spec.dnsPolicy': 'the default policy has the search domains of the cluster',
-    'Pod **.(env[])': 'a container that names no Service needs no search domain',
+    'Pod spec.dnsPolicy': 'the default dnsPolicy has the search domains of the cluster',
+    'Pod **.(env[])': 'a container that refers to no Service needs no search domain',
   },
 });

@@ -13,7 +13,7 @@ import {
 
 export default defineCheck({
   version: 1,
-  title: 'Every Service of cluster DNS leads to port 53 of the DNS Pods',
+  title: 'Every cluster DNS Service routes port 53 to the DNS Pods',
   severity: 'critical',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/#is-dns-service-up',
@@ -26,20 +26,20 @@ export default defineCheck({
       repair: 'kubectl set selector {object} {labels}',
     },
     headless: {
-      text: 'has no address, because clusterIP is None',
-      repair: 'Delete the Service, and create it with the clusterIP that the kubelets have under clusterDNS.',
+      text: 'is headless (clusterIP: None), so it has no ClusterIP',
+      repair: 'Delete the Service, and create it with clusterIP set to the clusterDNS of the kubelets.',
     },
-    udp: 'does not lead UDP port 53 to the DNS Pods: {problem}',
-    tcp: { text: 'does not lead TCP port 53 to the DNS Pods: {problem}', severity: 'high' },
+    udp: 'does not route UDP port 53 to the DNS Pods: {problem}',
+    tcp: { text: 'does not route TCP port 53 to the DNS Pods: {problem}', severity: 'high' },
   },
   repair: 'kubectl edit {object}  # ports: 53/UDP and 53/TCP, each with the targetPort on which the DNS Pods listen',
 
   examine(service, { derive, list, report, settings, skip }) {
-    if (!isDnsService(service, settings, { derive })) return skip('is not the Service of cluster DNS');
+    if (!isDnsService(service, settings, { derive })) return skip('is not the cluster DNS Service');
     const { clusterIP, ports = [], selector = {} } = service.spec ?? {};
     if (clusterIP === 'None') report('headless', {});
 
-    // Without a selector, the endpoints lead to DNS outside of the cluster.
+    // Without a selector, the endpoints point to a nameserver outside of the cluster.
     const isManual = Object.keys(selector).length === 0;
     if (isManual && slicesOf(service, { list }).some(slice => readyEndpoints(slice).length > 0)) return;
     const pods = findClusterDns(settings, { derive, list }).live();
@@ -55,7 +55,7 @@ export default defineCheck({
     ] as const) {
       const port = ports.find(port => port.port === 53 && (port.protocol ?? 'TCP') === protocol);
       if (!port) {
-        report(message, { problem: 'it has no such port' });
+        report(message, { problem: 'the Service has no such port' });
         continue;
       }
       const declared = selected.flatMap(declaredPorts).filter(port => (port.protocol ?? 'TCP') === protocol);
@@ -64,7 +64,7 @@ export default defineCheck({
       // Pods can listen on ports that they do not declare.
       if (isDeclared || declared.length === 0) continue;
       const found = [...new Set(declared.map(({ containerPort }) => containerPort))].join(', ');
-      report(message, { problem: excerpt(`it leads to port ${target}, and the Pods declare ${found}`) });
+      report(message, { problem: excerpt(`targetPort is ${target}, but the Pods declare ${found}`) });
     }
   },
 });

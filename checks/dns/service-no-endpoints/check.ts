@@ -14,7 +14,7 @@ import { readyIn } from './facts.ts';
 
 export default defineCheck({
   version: 2,
-  title: 'Every protocol of cluster DNS has a ready endpoint',
+  title: 'Every cluster DNS Service has a ready endpoint for UDP and for TCP',
   severity: 'critical',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/#are-dns-endpoints-exposed',
@@ -24,9 +24,9 @@ export default defineCheck({
   options: {
     minReady: { description: 'Ready endpoints required for each protocol', type: 'integer', minimum: 1, default: 1 },
   },
-  messages: { tooFewReady: 'has too few ready endpoints: {counts}; each needs {minReady}' },
+  messages: { tooFewReady: 'has too few ready endpoints: {counts}; each protocol needs {minReady}' },
   repair:
-    'kubectl scale deployment/coredns -n {object.namespace} --replicas=2  # if it has no Pods; else repair its Pods',
+    'kubectl scale deployment/coredns -n {object.namespace} --replicas=2  # if there are no Pods. Otherwise, repair the Pods',
   causedBy: {
     'dns/coredns-pending': 'selector',
     'dns/coredns-crash-looping': 'selector',
@@ -38,7 +38,7 @@ export default defineCheck({
   },
 
   examine(service, { derive, get, list, options, report, settings, skip }) {
-    if (!service || !isDnsService(service, settings, { derive })) return skip('is not the Service of cluster DNS');
+    if (!service || !isDnsService(service, settings, { derive })) return skip('is not the cluster DNS Service');
     const { namespace } = service.metadata;
     const slices = slicesOf(service, { list });
     const counts = ['UDP', 'TCP'].map(protocol => {

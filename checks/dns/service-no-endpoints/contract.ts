@@ -8,7 +8,11 @@ export default defineContract(check, {
       {
         on: 'Service kube-system/kube-dns',
         message: 'tooFewReady',
-        text: 'has too few ready endpoints: 0 for UDP 53, 0 for TCP 53; each needs 1',
+        text: 'has too few ready endpoints: 0 for UDP 53, 0 for TCP 53; each protocol needs 1',
+        evidence: [
+          'Pod kube-system/coredns-7c65d6cfc9-abcde is Running, Ready False',
+          'Pod kube-system/coredns-7c65d6cfc9-fghij is Running, Ready False',
+        ],
       },
     ],
     'fail-service-alone': [{ on: 'Service kube-system/kube-dns', message: 'tooFewReady' }],
@@ -17,7 +21,7 @@ export default defineContract(check, {
       {
         on: 'Service kube-system/kube-dns',
         message: 'tooFewReady',
-        text: 'has too few ready endpoints: 1 for UDP 53, 0 for TCP 53; each needs 1',
+        text: 'has too few ready endpoints: 1 for UDP 53, 0 for TCP 53; each protocol needs 1',
       },
     ],
     'fail-ports-empty': [{ on: 'Service kube-system/kube-dns', message: 'tooFewReady' }],
@@ -30,8 +34,8 @@ export default defineContract(check, {
   notApplicable: ['na-other-service', 'na-same-name-other-namespace', 'na-absent'],
   options: { 'fail-one-pod-in-two-families': { minReady: 2 } },
   healthyWithout: {
-    'Service spec.clusterIP': 'a Service at another address is not that of cluster DNS',
-    'Service spec.ports.**': 'a Service without port 53 is not that of cluster DNS',
-    'EndpointSlice endpoints[].(conditions.ready)': 'a condition that is not set means ready',
+    'Service spec.clusterIP': 'a Service with another ClusterIP is not the cluster DNS Service',
+    'Service spec.ports.**': 'a Service without port 53 is not the cluster DNS Service',
+    'EndpointSlice endpoints[].(conditions.ready)': 'an endpoint without the ready condition counts as ready',
   },
 });

@@ -2,7 +2,7 @@ import type { EndpointSlice } from 'kubefault/resources';
 import { readyEndpoints } from 'kubefault/sdk';
 
 /**
- * Counts the ready endpoints in some slices. A Pod with two address families is in two slices, so only the family with
+ * Counts the ready endpoints in some slices. A Pod with two IP families is in two slices, so only the family with
  * more endpoints counts. While slices are rewritten, a Pod can be in more slices, so each address counts once.
  */
 export const readyIn = (slices: readonly EndpointSlice[]): number =>

@@ -6,7 +6,7 @@ const system = { namespace: 'kube-system' } as const;
 
 export default defineCheck({
   version: 1,
-  title: 'Every kube-proxy that has started lately can read from the API server',
+  title: 'Every recently started kube-proxy can list Services from the API server',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/#is-the-kube-proxy-working',
@@ -16,13 +16,13 @@ export default defineCheck({
   grace: '3m',
   options: {
     startedWithin: {
-      description: 'How lately a kube-proxy has to have started; the logs of all others are not read',
+      description: 'The log of a kube-proxy that started earlier is not read',
       type: 'string',
       format: 'duration',
       default: '1h',
     },
   },
-  messages: { unreachable: 'cannot read Services from the API server: {error}' },
+  messages: { unreachable: 'cannot list Services from the API server: {error}' },
   repair:
     'Correct the server in ConfigMap kube-system/kube-proxy, the ClusterRole system:node-proxier, or the network.',
   causedBy: {
@@ -35,16 +35,16 @@ export default defineCheck({
   examine({ metadata, spec, status }, { cannotTell, older, options, read, report, skip }) {
     const container = 'kube-proxy';
     const isProxy = metadata.namespace === system.namespace && spec?.containers?.some(({ name }) => name === container);
-    if (!isProxy) return skip('is no kube-proxy');
+    if (!isProxy) return skip('is not a kube-proxy Pod');
     const state = status?.containerStatuses?.find(({ name }) => name === container)?.state;
-    if (state?.waiting || state?.terminated) return skip('does not run');
+    if (state?.waiting || state?.terminated) return skip('is not running');
     if (condition({ status }, 'Ready')?.status === 'False') return skip('is not Ready');
     const startedAt = state?.running?.startedAt;
     if (!startedAt) return cannotTell('the state of its container is not reported');
-    if (older(startedAt, options.startedWithin)) return skip('has run for long');
+    if (older(startedAt, options.startedWithin)) return skip('did not start recently');
     const log = read(PodLog, { ...system, pod: metadata.name, container });
     const failures = log && failedRequests(log, older);
-    if (!log || failures === 'unknown') return cannotTell('its log does not say when a request failed');
+    if (!log || failures === 'unknown') return cannotTell('its log does not show when a request failed');
     if (!failures) return;
     const { error, since } = failures;
     const related = [

@@ -10,7 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'unreachable',
-        text: 'cannot read Services from the API server: Get "https://cp-1:6444/api/v1/services": dial tcp 10.0.0.10:6444: connect: connection refused',
+        text: 'cannot list Services from the API server: Get "https://cp-1:6444/api/v1/services": dial tcp 10.0.0.10:6444: connect: connection refused',
       },
     ],
     'fail-forbidden': [{ on, message: 'unreachable' }],
@@ -23,6 +23,6 @@ export default defineContract(check, {
     'inconclusive-not-recorded',
     'inconclusive-no-state',
   ],
-  healthyWithout: { 'Pod spec.(containers[].name)': 'the container kube-proxy says what the Pod is' },
+  healthyWithout: { 'Pod spec.(containers[].name)': 'the container name identifies a kube-proxy Pod' },
   options: { 'fail-started-long-ago': { startedWithin: '9000h' } },
 });

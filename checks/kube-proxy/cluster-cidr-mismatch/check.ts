@@ -5,7 +5,7 @@ const own = { namespace: 'kube-system', name: 'kube-proxy' } as const;
 
 export default defineCheck({
   version: 1,
-  title: 'Every Pod address is in the clusterCIDR of kube-proxy, if kube-proxy has one',
+  title: 'Every Pod IP is in the clusterCIDR of kube-proxy, if clusterCIDR is set',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/reference/config-api/kube-proxy-config.v1alpha1/',
@@ -13,30 +13,31 @@ export default defineCheck({
   reads: [DaemonSet, Pod],
   keeps: ['ConfigMap kube-system/kube-proxy data["config.conf"]'],
   messages: {
-    outside: 'sets clusterCIDR to {cidr}, and {pods} outside of it, such as {pod} at {address}',
+    outside: 'sets clusterCIDR to {cidr}, but {pods} outside of this range, such as {pod} at {address}',
   },
   repair:
     'kubectl edit {object}  # correct clusterCIDR; then: kubectl rollout restart daemonset/kube-proxy -n kube-system',
 
   examine(configMap, { cannotTell, get, list, report, skip }) {
     const { metadata, data = {} } = configMap;
-    if (metadata.namespace !== own.namespace || metadata.name !== own.name) return skip('is not that of kube-proxy');
+    if (metadata.namespace !== own.namespace || metadata.name !== own.name)
+      return skip('is not the kube-proxy ConfigMap');
     const daemonSet = get(DaemonSet, own);
     if (!daemonSet || daemonSet.status?.desiredNumberScheduled === 0) return skip('no kube-proxy uses this ConfigMap');
-    if (!Object.hasOwn(data, 'config.conf')) return skip('has no configuration of kube-proxy');
+    if (!Object.hasOwn(data, 'config.conf')) return skip('has no key config.conf');
     const config = parseYaml(data['config.conf'] ?? '');
-    if (!('value' in config)) return cannotTell('its configuration cannot be read');
+    if (!('value' in config)) return cannotTell('its config.conf cannot be parsed');
     const cidr = asText(member(config.value, 'clusterCIDR'));
     const mode = asText(member(config.value, 'detectLocalMode'));
     if (cidr === '') return skip('sets no clusterCIDR');
-    if (!['', 'ClusterCIDR'].includes(mode)) return skip('finds the Pods of its Node without clusterCIDR');
+    if (!['', 'ClusterCIDR'].includes(mode)) return skip('sets a detectLocalMode that ignores clusterCIDR');
 
     const ranges = cidr.split(',').map(range => range.trim());
     const outside = list(Pod)
       .filter(pod => isLive(pod) && !pod.spec?.hostNetwork)
       .flatMap(pod => (pod.status?.podIPs ?? []).map(({ ip = '' }) => ({ pod, ip })))
       .filter(({ ip }) => {
-        // kube-proxy treats all sources alike if no range has their family.
+        // kube-proxy treats all sources alike if no range has their IP family.
         const answers = ranges.map(range => isInCidr(ip, range));
         return answers.includes(false) && !answers.includes(true);
       });

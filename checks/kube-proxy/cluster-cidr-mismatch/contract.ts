@@ -10,7 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'outside',
-        text: 'sets clusterCIDR to 10.100.0.0/16, and 1 Pod is outside of it, such as shop/cart at 10.244.1.7',
+        text: 'sets clusterCIDR to 10.100.0.0/16, but 1 Pod is outside of this range, such as shop/cart at 10.244.1.7',
       },
     ],
     'fail-second-family': [{ on, message: 'outside' }],
@@ -19,6 +19,6 @@ export default defineContract(check, {
   inconclusive: ['inconclusive-not-yaml'],
   healthyWithout: {
     'ConfigMap (data.config.conf)': 'kube-proxy/config-invalid reports a missing configuration',
-    'Pod (status.podIPs[].ip)': 'a Pod without an address calls nobody',
+    'Pod (status.podIPs[].ip)': 'a Pod without an IP address sends no traffic',
   },
 });

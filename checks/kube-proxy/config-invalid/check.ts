@@ -18,7 +18,7 @@ const own = { kind: 'ConfigMap', namespace: 'kube-system', name: 'kube-proxy' } 
 
 export default defineCheck({
   version: 2,
-  title: 'Every file that kube-proxy is configured by is there and valid',
+  title: 'Every configuration file of kube-proxy exists and is valid',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/reference/config-api/kube-proxy-config.v1alpha1/',
@@ -28,7 +28,7 @@ export default defineCheck({
   keeps: readableFields,
   options: {
     allowedModes: {
-      description: 'Values of mode that are valid; "" is the default of the platform',
+      description: 'Valid values of the field mode. "" is the default of the platform',
       type: 'array',
       items: { type: 'string' },
       default: ['', 'iptables', 'ipvs', 'nftables', 'kernelspace'],
@@ -36,24 +36,24 @@ export default defineCheck({
   },
   messages: {
     missing: {
-      text: 'does not exist, and DaemonSet kube-proxy needs it',
+      text: 'does not exist, but DaemonSet kube-proxy needs it',
       repair: 'kubeadm init phase addon kube-proxy --config FILE  # on a control plane Node',
     },
-    fileMissing: 'has no key for the file {path}, which {asker} names',
-    notYaml: '{file} is not YAML: {problem} in line {line}',
+    fileMissing: 'has no key for the file {path}, which {asker} refers to',
+    notYaml: '{file} is not valid YAML: {problem} in line {line}',
     wrongKind: '{file} has {field} {value} instead of {wanted}',
-    unknownMode: '{file} sets {field} to {value}, which is none of {wanted}',
-    unavailableMode: '{file} sets {field} to {value}, which only kube-proxy {wanted} has',
-    invalidAddress: '{file} sets {field} to {value}, which is no {wanted}',
-    wrongType: '{file} sets {field} to {value}, which is no {wanted}',
+    unknownMode: '{file} sets {field} to {value}, which is not one of {wanted}',
+    unavailableMode: '{file} sets {field} to {value}, which only kube-proxy {wanted} supports',
+    invalidAddress: '{file} sets {field} to {value}, which is not a valid {wanted}',
+    wrongType: '{file} sets {field} to {value}, which is not a valid {wanted}',
     noServer: '{file} has no server for its current context',
-    fileOutside: '{file} names {field} {value}, which no volume of kube-proxy brings',
-    noneReady: { text: 'is at fault, and none of the {desired} kube-proxy Pods is Ready', severity: 'critical' },
+    fileOutside: '{file} sets {field} to {value}, which no volume of kube-proxy provides',
+    noneReady: { text: 'breaks kube-proxy: none of the {desired} kube-proxy Pods is Ready', severity: 'critical' },
   },
   repair: 'kubectl edit {object}  # then: kubectl rollout restart daemonset/kube-proxy -n kube-system',
 
   examine(configMap, { cannotTell, get, options, report, skip }) {
-    if (configMap && formatRef(toRef(configMap)) !== formatRef(own)) return skip('is not the ConfigMap of kube-proxy');
+    if (configMap && formatRef(toRef(configMap)) !== formatRef(own)) return skip('is not the kube-proxy ConfigMap');
     const daemonSet = get(DaemonSet, own);
     if (!daemonSet) return skip('there is no DaemonSet kube-proxy');
     const spec = daemonSet.spec?.template?.spec ?? {};
@@ -62,8 +62,9 @@ export default defineCheck({
     const open = (path: string) => openFile(path, spec, container, name => get(ConfigMap, { ...own, name }));
     const references = keyedReferences(spec, 'ConfigMap');
     const configFile = flagValue(container, 'config');
-    if (!configFile && references.length === 0) return skip('kube-proxy runs by its flags, without a ConfigMap');
-    if (configFile && open(configFile).state === 'elsewhere') return skip('kube-proxy is configured by no ConfigMap');
+    if (!configFile && references.length === 0) return skip('kube-proxy is configured by flags, without a ConfigMap');
+    if (configFile && open(configFile).state === 'elsewhere')
+      return skip('the configuration file of kube-proxy is not in a ConfigMap');
     let faults = 0;
     const fault: typeof report = (...what) => {
       faults++;
@@ -73,15 +74,15 @@ export default defineCheck({
     const missing = new Set([...needed].filter(name => !get(ConfigMap, { ...own, name })));
     for (const name of missing) fault('missing', {}, { on: { ...own, name } });
 
-    const judge = (path: string, asker: string, problemsOf: (value: unknown) => readonly Problem[]): unknown => {
+    const examineFile = (path: string, asker: string, problemsOf: (value: unknown) => readonly Problem[]): unknown => {
       const file = open(path);
-      if (file.state === 'unknown') return cannotTell(`no volume is known to bring the file that ${asker} names`);
+      if (file.state === 'unknown') return cannotTell(`no known volume provides the file of ${asker}`);
       if (file.state === 'elsewhere' || missing.has(file.configMap)) return undefined;
       const on = { ...own, name: file.configMap };
       if (file.state === 'absent') return fault('fileMissing', { path: excerpt(path), asker }, { on, key: asker });
       if (!isReadable(file)) return skip(`its file ${file.key} of ConfigMap ${file.configMap} is masked`);
       const parsed = parseYaml(file.text());
-      if ('refused' in parsed) return cannotTell(`the file that ${asker} names ${parsed.refused}`);
+      if ('refused' in parsed) return cannotTell(`the file of ${asker} ${parsed.refused}`);
       if ('error' in parsed)
         return fault('notYaml', { file: file.key, problem: parsed.error, line: parsed.line }, { on, key: file.key });
       for (const { problem, ...data } of problemsOf(parsed.value))
@@ -89,12 +90,12 @@ export default defineCheck({
       return parsed.value;
     };
     const hasVersion = versionTest(container.image, () => get(Cluster, { name: 'cluster' })?.version, cannotTell);
-    if (!configFile) return cannotTell('kube-proxy mounts a ConfigMap, and its flags name no file of it');
-    const config = judge(configFile, '--config', value =>
+    if (!configFile) return cannotTell('kube-proxy mounts a ConfigMap, but has no --config flag');
+    const config = examineFile(configFile, '--config', value =>
       refusedProxyConfig(value, options.allowedModes, hasVersion, spec.nodeSelector),
     );
     const path = asText(member(config, 'clientConnection', 'kubeconfig'));
-    if (path) judge(path, 'clientConnection.kubeconfig', value => problemsOfKubeconfig(value, path, open));
+    if (path) examineFile(path, 'clientConnection.kubeconfig', value => problemsOfKubeconfig(value, path, open));
     const { numberReady, desiredNumberScheduled: desired = 0 } = daemonSet.status ?? {};
     if (faults > 0 && numberReady === 0 && desired > 0) fault('noneReady', { desired });
   },

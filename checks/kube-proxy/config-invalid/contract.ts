@@ -23,26 +23,26 @@ export default defineContract(check, {
       {
         on,
         message: 'unknownMode',
-        text: 'config.conf sets mode to bogus, which is none of iptables, ipvs, nftables, kernelspace',
+        text: 'config.conf sets mode to bogus, which is not one of iptables, ipvs, nftables, kernelspace',
       },
     ],
     'fail-mode-and-none-ready': [
       { on, message: 'unknownMode' },
-      { on, message: 'noneReady', text: 'is at fault, and none of the 3 kube-proxy Pods is Ready' },
+      { on, message: 'noneReady', text: 'breaks kube-proxy: none of the 3 kube-proxy Pods is Ready' },
     ],
     'fail-userspace': [{ on, message: 'unknownMode' }],
     'fail-userspace-allowed': [
       {
         on,
         message: 'unavailableMode',
-        text: 'config.conf sets mode to userspace, which only kube-proxy v1.25 or older has',
+        text: 'config.conf sets mode to userspace, which only kube-proxy v1.25 or older supports',
       },
     ],
     'fail-nftables-too-early': [
       {
         on,
         message: 'unavailableMode',
-        text: 'config.conf sets mode to nftables, which only kube-proxy v1.31 or newer has',
+        text: 'config.conf sets mode to nftables, which only kube-proxy v1.31 or newer supports',
       },
     ],
     'fail-nftables-too-early-for-cluster': [{ on, message: 'unavailableMode' }],
@@ -50,82 +50,86 @@ export default defineContract(check, {
       {
         on,
         message: 'invalidAddress',
-        text: 'config.conf sets bindAddress to 0.0.0.0.0, which is no IP address',
+        text: 'config.conf sets bindAddress to 0.0.0.0.0, which is not a valid IP address',
       },
       {
         on,
         message: 'invalidAddress',
-        text: 'config.conf sets healthzBindAddress to 0.0.0.0:99999, which is no IP address with a port',
+        text: 'config.conf sets healthzBindAddress to 0.0.0.0:99999, which is not a valid IP address with a port',
       },
       {
         on,
         message: 'invalidAddress',
-        text: 'config.conf sets metricsBindAddress to localhost:10249, which is no IP address with a port',
+        text: 'config.conf sets metricsBindAddress to localhost:10249, which is not a valid IP address with a port',
       },
       {
         on,
         message: 'invalidAddress',
-        text: 'config.conf sets clusterCIDR to 10.244.0.0/16;fd00::/48, which is no list of CIDRs',
+        text: 'config.conf sets clusterCIDR to 10.244.0.0/16;fd00::/48, which is not a valid list of CIDRs',
       },
     ],
     'fail-types': [
       {
         on,
         message: 'wrongType',
-        text: 'config.conf sets ipvs.strictARP to "true", which is no boolean',
+        text: 'config.conf sets ipvs.strictARP to "true", which is not a valid boolean',
       },
       {
         on,
         message: 'wrongType',
-        text: 'config.conf sets iptables.syncPeriod to 30, which is no duration such as "30s"',
+        text: 'config.conf sets iptables.syncPeriod to 30, which is not a valid duration such as "30s"',
       },
       {
         on,
         message: 'wrongType',
-        text: 'config.conf sets conntrack.maxPerCore to "32768", which is no whole number',
+        text: 'config.conf sets conntrack.maxPerCore to "32768", which is not a valid whole number',
       },
     ],
     'fail-ranges': [
       {
         on,
         message: 'unavailableMode',
-        text: 'config.conf sets featureGates.CloudDualStackNodeIPs to true, which only kube-proxy before v1.32 has',
+        text: 'config.conf sets featureGates.CloudDualStackNodeIPs to true, which only kube-proxy before v1.32 supports',
       },
       {
         on,
         message: 'wrongType',
-        text: 'config.conf sets iptables.masqueradeBit to 32, which is no number from 0 to 31',
+        text: 'config.conf sets iptables.masqueradeBit to 32, which is not a valid number from 0 to 31',
       },
       {
         on,
         message: 'wrongType',
-        text: 'config.conf sets oomScoreAdj to -1001, which is no number from -1000 to 1000',
-      },
-      { on, message: 'wrongType', text: 'config.conf sets conntrack.min to -1, which is no number of 0 or more' },
-      {
-        on,
-        message: 'wrongType',
-        text: 'config.conf sets iptables.syncPeriod to "-30s", which is no duration of 0 or more',
+        text: 'config.conf sets oomScoreAdj to -1001, which is not a valid number from -1000 to 1000',
       },
       {
         on,
         message: 'wrongType',
-        text: 'config.conf sets nodePortAddresses to ["10.0.0.1"], which is no list of CIDRs',
+        text: 'config.conf sets conntrack.min to -1, which is not a valid number of 0 or more',
       },
       {
         on,
         message: 'wrongType',
-        text: 'config.conf sets detectLocalMode to "ClusterCidr", which is no value of ClusterCIDR, NodeCIDR, BridgeInterface, InterfaceNamePrefix',
+        text: 'config.conf sets iptables.syncPeriod to "-30s", which is not a valid duration of 0 or more',
+      },
+      {
+        on,
+        message: 'wrongType',
+        text: 'config.conf sets nodePortAddresses to ["10.0.0.1"], which is not a valid list of CIDRs',
+      },
+      {
+        on,
+        message: 'wrongType',
+        text: 'config.conf sets detectLocalMode to "ClusterCidr", which is not a valid value of ClusterCIDR, NodeCIDR, BridgeInterface, InterfaceNamePrefix',
       },
     ],
     'fail-kernelspace-on-linux': [
       {
         on,
         message: 'unavailableMode',
-        text: 'config.conf sets mode to kernelspace, which only kube-proxy on Windows has',
+        text: 'config.conf sets mode to kernelspace, which only kube-proxy on Windows supports',
       },
     ],
-    'fail-config-map-missing': [{ on, message: 'missing' }],
+    'fail-config-map-missing': [{ on, message: 'missing', text: 'does not exist, but DaemonSet kube-proxy needs it' }],
     'fail-other-config-map-missing': [{ on: 'ConfigMap kube-system/kube-proxy-v2', message: 'missing' }],
     'fail-optional-config-map-missing': [{ on, message: 'fileMissing' }],
     'fail-no-config': [{ on, message: 'fileMissing' }],
@@ -133,13 +137,15 @@ export default defineContract(check, {
       {
         on,
         message: 'fileMissing',
-        text: 'has no key for the file /var/lib/kube-proxy/kube-proxy.yaml, which --config names',
+        text: 'has no key for the file /var/lib/kube-proxy/kube-proxy.yaml, which --config refers to',
       },
     ],
     'fail-flag-as-two-words': [{ on, message: 'fileMissing' }],
     'fail-key-left-out-by-items': [{ on, message: 'fileMissing' }],
     'fail-sub-path': [{ on, message: 'fileMissing' }],
-    'fail-not-yaml': [{ on, message: 'notYaml', text: 'config.conf is not YAML: block as implicit key in line 9' }],
+    'fail-not-yaml': [
+      { on, message: 'notYaml', text: 'config.conf is not valid YAML: block as implicit key in line 9' },
+    ],
     'fail-kubeconfig-in-place-of-config': [
       { on, message: 'wrongKind', text: 'config.conf has kind Config instead of KubeProxyConfiguration' },
       { on, message: 'wrongKind' },
@@ -157,17 +163,17 @@ export default defineContract(check, {
       {
         on,
         message: 'fileMissing',
-        text: 'has no key for the file /var/lib/kube-proxy/kubeconfig.conf, which clientConnection.kubeconfig names',
+        text: 'has no key for the file /var/lib/kube-proxy/kubeconfig.conf, which clientConnection.kubeconfig refers to',
       },
     ],
     'fail-kubeconfig-not-yaml': [{ on, message: 'notYaml' }],
-    'fail-no-server': [{ on, message: 'noServer' }],
+    'fail-no-server': [{ on, message: 'noServer', text: 'kubeconfig.conf has no server for its current context' }],
     'fail-context-unknown': [{ on, message: 'noServer' }],
     'fail-ca-file-outside': [
       {
         on,
         message: 'fileOutside',
-        text: 'kubeconfig.conf names certificate-authority /etc/kubernetes/pki/ca.crt, which no volume of kube-proxy brings',
+        text: 'kubeconfig.conf sets certificate-authority to /etc/kubernetes/pki/ca.crt, which no volume of kube-proxy provides',
       },
     ],
     'fail-relative-ca-file': [{ on, message: 'fileOutside' }],
@@ -185,6 +191,6 @@ export default defineContract(check, {
   },
   healthyWithout: {
     'DaemonSet spec.template.spec.volumes[].configMap.items': 'without items, every key is a file',
-    'DaemonSet spec.template.spec.volumes[].configMap.items[]': 'the only item; an empty list brings every key',
+    'DaemonSet spec.template.spec.volumes[].configMap.items[]': 'with an empty list of items, every key is a file',
   },
 });

@@ -73,6 +73,6 @@ export const versionTest =
     const oldest = tagged ?? (newest ?? 0) - 3;
     if (newest !== undefined && (newest < first || oldest > last)) return false;
     if (newest === undefined || oldest < first || newest > last)
-      unknown('the version of kube-proxy, which decides what its configuration may hold, is not known');
+      unknown('the version of kube-proxy, which decides the valid settings, is not known');
     return true;
   };

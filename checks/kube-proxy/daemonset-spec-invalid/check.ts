@@ -19,7 +19,7 @@ const program = /(?:^|[\s/])kube-proxy(?=\s|$)/;
 
 export default defineCheck({
   version: 1,
-  title: 'Every kube-proxy gets the command, files, rights and Nodes that it needs from its DaemonSet',
+  title: 'Every kube-proxy DaemonSet has the command, volumes, privileges and tolerations that it needs',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/reference/command-line-tools-reference/kube-proxy/',
@@ -27,11 +27,11 @@ export default defineCheck({
   ignores: ['being-deleted'],
   reads: [Node],
   messages: {
-    podNetwork: 'gives kube-proxy a network of its own, so no Node gets rules for Services: hostNetwork is not true',
+    podNetwork: 'does not set hostNetwork: true, so no Node gets rules for Services',
     notTolerated: 'does not tolerate the taint {taint}, so {nodes} without a kube-proxy',
     otherProgram: 'starts {program}, which is not kube-proxy, and {unready}',
     fileOutside: 'sets --{flag} to {path}, which no volume provides, and {unready}',
-    notPrivileged: 'does not let kube-proxy change the rules of the Node, and {unready}',
+    notPrivileged: 'runs kube-proxy without privileged: true or NET_ADMIN, and {unready}',
   },
   repair: 'kubectl edit {object}  # or: kubeadm init phase addon kube-proxy --config FILE',
 
@@ -46,11 +46,11 @@ export default defineCheck({
     const pod = podOfDaemonSet(daemonSet);
     const nodes = list(Node).filter(node => !isVirtualNode(node) && allowsNode(pod, node));
     // GKE has such a DaemonSet beside kube-proxy as static Pods.
-    if (desired === 0 && nodes.length === 0) return skip('suits no Node');
+    if (desired === 0 && nodes.length === 0) return skip('matches no Node');
     if (!template.hostNetwork) report('podNetwork', {});
 
-    const repelled = nodes.flatMap(node => untolerated(pod, node).map(taint => ({ node, taint: formatTaint(taint) })));
-    for (const [taint, found] of groupBy(repelled, ({ taint }) => taint)) {
+    const tainted = nodes.flatMap(node => untolerated(pod, node).map(taint => ({ node, taint: formatTaint(taint) })));
+    for (const [taint, found] of groupBy(tainted, ({ taint }) => taint)) {
       const data = { taint, nodes: found.length === 1 ? '1 Node is' : `${found.length} Nodes are` };
       report('notTolerated', data, { key: taint, related: found.slice(0, 20).map(({ node }) => toRef(node)) });
     }

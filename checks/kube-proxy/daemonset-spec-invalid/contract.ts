@@ -6,7 +6,9 @@ const on = 'DaemonSet kube-system/kube-proxy';
 export default defineContract(check, {
   pass: ['pass-kubeadm', 'pass-one-not-ready', 'pass-unusual-and-ready', 'pass-shell'],
   fail: {
-    'fail-pod-network': [{ on, message: 'podNetwork' }],
+    'fail-pod-network': [
+      { on, message: 'podNetwork', text: 'does not set hostNetwork: true, so no Node gets rules for Services' },
+    ],
     'fail-taint-not-tolerated': [
       {
         on,
@@ -28,13 +30,19 @@ export default defineContract(check, {
         text: 'sets --config to /var/lib/kube-proxi/config.conf, which no volume provides, and 3 Pods of 3 are not Ready',
       },
     ],
-    'fail-not-privileged': [{ on, message: 'notPrivileged' }],
+    'fail-not-privileged': [
+      {
+        on,
+        message: 'notPrivileged',
+        text: 'runs kube-proxy without privileged: true or NET_ADMIN, and 3 Pods of 3 are not Ready',
+      },
+    ],
   },
   notApplicable: ['na-other-daemonset', 'na-suits-no-node', 'na-being-deleted'],
   inconclusive: ['inconclusive-no-status'],
   healthyWithout: {
     'DaemonSet spec.template.spec.containers[].(command[])': 'the image starts kube-proxy, which has defaults',
     'DaemonSet spec.template.spec.tolerations[].key': 'a toleration without a key covers every taint',
-    'Node spec.(taints[])': 'a Node without taints takes every Pod',
+    'Node spec.(taints[])': 'a Node without taints accepts every Pod',
   },
 });

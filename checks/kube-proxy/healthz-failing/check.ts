@@ -4,7 +4,7 @@ import { defineCheck, excerpt, isUnready, toRef } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every kube-proxy keeps its rules up to date',
+  title: 'Every kube-proxy passes its health check',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/reference/networking/virtual-ips/',
@@ -14,20 +14,20 @@ export default defineCheck({
   documents: [KubeProxyLivez],
   grace: '15s',
   messages: {
-    unhealthy: 'has a kube-proxy that does not keep its rules up to date: {text}',
+    unhealthy: 'has an unhealthy kube-proxy that does not sync its rules: {text}',
     refused: {
-      text: 'has a kube-proxy that does not listen on its health port 10256, which load balancers ask',
+      text: 'has a kube-proxy that does not listen on its healthz port 10256, which load balancers probe',
       repair: 'Set healthzBindAddress to 0.0.0.0:10256 in ConfigMap kube-system/kube-proxy, then restart kube-proxy.',
     },
   },
-  repair: 'kubectl logs {pod} -n kube-system --tail=50  # says why. Then delete the Pod, and a new Pod starts',
+  repair: 'kubectl logs {pod} -n kube-system --tail=50  # shows the cause. Then delete the Pod to restart kube-proxy',
   causedBy: { 'kube-proxy/pod-not-running': 'same-node', 'kube-proxy/api-unreachable': 'same-node' },
 
   examine(node, { list, read, report, skip }) {
-    if (isUnready(node)) return skip('is not Ready');
+    if (isUnready(node)) return skip('is NotReady');
     const labels = { matchLabels: { 'k8s-app': 'kube-proxy' } };
     const [proxy] = list(Pod, { namespace: 'kube-system', node: node.metadata.name, labels });
-    if (!proxy) return skip('has no Pod of kube-proxy');
+    if (!proxy) return skip('has no kube-proxy Pod');
     const { state, text } = read(KubeProxyLivez, { node: node.metadata.name });
     const at = { related: [toRef(proxy)] };
     const data = { text: excerpt(text), pod: proxy.metadata.name };

@@ -8,14 +8,26 @@ const on = 'Node worker-1';
 export default defineContract(check, {
   pass: ['pass-ok'],
   fail: {
-    'fail-stale': [{ on, message: 'unhealthy' }],
-    'fail-refused': [{ on, message: 'refused' }],
+    'fail-stale': [
+      {
+        on,
+        message: 'unhealthy',
+        text: 'has an unhealthy kube-proxy that does not sync its rules: {"lastUpdated": "2026-01-01 11:20:00 +0000 UTC","currentTime": "2026-01-01 12:00:00 +0000 UTC"}',
+      },
+    ],
+    'fail-refused': [
+      {
+        on,
+        message: 'refused',
+        text: 'has a kube-proxy that does not listen on its healthz port 10256, which load balancers probe',
+      },
+    ],
   },
   notApplicable: ['na-no-proxy', 'na-not-ready'],
   inconclusive: ['inconclusive-not-recorded'],
   options: { 'fail-stale': atOnce, 'fail-refused': atOnce },
   healthyWithout: {
-    'Pod metadata.**': 'a Pod without the label is not one of kube-proxy',
+    'Pod metadata.**': 'a Pod without the label is not a kube-proxy Pod',
     'Pod spec.**': 'a Pod without a Node does not run',
   },
 });

@@ -6,20 +6,23 @@ const on = 'Pod kube-system/kube-proxy-x7k2p';
 export default defineContract(check, {
   pass: ['pass-kubeadm', 'pass-literal', 'pass-upper-case'],
   fail: {
-    'fail-literal': [{ on, message: 'otherName', text: 'calls itself worker-9, and runs on Node worker-1' }],
+    'fail-literal': [
+      { on, message: 'otherName', text: 'sets --hostname-override to worker-9, but runs on Node worker-1' },
+    ],
     'fail-pod-name': [
       {
         on,
         message: 'otherField',
-        text: 'calls itself by the field metadata.name, which is not the name of its Node',
+        text: 'sets --hostname-override from the field metadata.name, which is not the name of its Node',
       },
     ],
   },
   notApplicable: ['na-no-name', 'na-other-pod', 'na-variable-not-defined'],
   inconclusive: ['inconclusive-no-command-line', 'inconclusive-variable-masked'],
   healthyWithout: {
-    'Pod spec.(containers[].name)': 'the container kube-proxy says what the Pod is',
-    'Pod spec.containers[].command[]': 'without the flag, kube-proxy takes the name of its machine',
-    'Pod spec.containers[].(env[].name)': 'config/unresolved-variable-reference reports an undefined variable',
+    'Pod spec.(containers[].name)': 'the container name identifies a kube-proxy Pod',
+    'Pod spec.containers[].command[]': 'without the flag, kube-proxy uses the hostname of its machine',
+    'Pod spec.containers[].(env[].name)':
+      'config/unresolved-variable-reference reports an undefined environment variable',
   },
 });

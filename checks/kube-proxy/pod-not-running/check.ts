@@ -8,7 +8,7 @@ const partOf = (kind: string) => ({ ...own, kind });
 
 export default defineCheck({
   version: 2,
-  title: 'Every Linux Node has a Ready kube-proxy, or something in its place',
+  title: 'Every Linux Node has a Ready kube-proxy, or a kube-proxy replacement',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/#is-the-kube-proxy-working',
@@ -20,7 +20,7 @@ export default defineCheck({
   grace: '3m',
   options: {
     replacement: {
-      description: 'Does something else serve Services: auto looks for what is known',
+      description: 'Whether a kube-proxy replacement handles Services. auto detects the known replacements',
       enum: ['auto', 'yes', 'no'],
       default: 'auto',
     },
@@ -29,17 +29,17 @@ export default defineCheck({
     notRunning: 'has no Ready kube-proxy: {problem}',
     noneRunning: {
       escalates: 'notRunning',
-      text: 'has no Ready kube-proxy, and no other Node has: {problem}',
+      text: 'has no Ready kube-proxy, and neither has any other Node: {problem}',
       severity: 'critical',
     },
     absent: {
-      text: 'does not exist, and neither static Pods of kube-proxy nor a known replacement of it were found',
+      text: 'does not exist, and neither static kube-proxy Pods nor a known kube-proxy replacement were found',
       confidence: 'suspected',
       repair: 'kubeadm init phase addon kube-proxy --config FILE  # on a control plane Node',
     },
   },
   repair:
-    'Repair what the log names. If the DaemonSet leaves the Node out: kubectl edit daemonset kube-proxy -n kube-system',
+    'Repair what the log reports. If the DaemonSet excludes the Node: kubectl edit daemonset kube-proxy -n kube-system',
   causedBy: {
     'kube-proxy/config-invalid': 'related',
     'kube-proxy/daemonset-spec-invalid': 'related',
@@ -53,21 +53,21 @@ export default defineCheck({
   examine(subject, { cannotTell, derive, get, list, older, options, report, settings, skip }) {
     const isReplaced = (): boolean =>
       options.replacement === 'yes' || (options.replacement === 'auto' && replacementIn({ get, list }) !== undefined);
-    if (subject?.kind === 'DaemonSet') return skip('is judged Node by Node');
+    if (subject?.kind === 'DaemonSet') return skip('is examined Node by Node');
     const nodes = subject ? [subject] : list(Node);
     if (nodes.every(needsNoPod)) return skip(nodes[0] ? (needsNoPod(nodes[0]) ?? '') : 'there is no Node');
     const daemonSet = get(DaemonSet, own);
     if (!subject) {
       if (proxies({ list }).length > 0) return skip('kube-proxy runs as static Pods');
-      if (isReplaced()) return skip('something else serves Services');
+      if (isReplaced()) return skip('kube-proxy is replaced');
       // If kube-proxy was deleted, its ConfigMap remains. Its rules work for a while, so Ready DNS Pods prove nothing.
       const wasInstalled = get(ConfigMap, own) !== undefined;
       if (options.replacement === 'auto' && !wasInstalled && dnsUsesServices(settings, { derive, list }))
-        return skip('something else serves Services: cluster DNS reaches the API server by its Service');
+        return skip('kube-proxy is replaced: cluster DNS reaches the API server through its ClusterIP');
       return report('absent', {}, { grace: 0, related: [partOf('ConfigMap'), partOf('ServiceAccount')] });
     }
     const ready = condition(subject, 'Ready');
-    if (!ready || ready.status === 'False' || ready.status === 'Unknown') return skip('is not Ready');
+    if (!ready || ready.status === 'False' || ready.status === 'Unknown') return skip('is NotReady');
     if (ready.status !== 'True') return cannotTell('its Ready condition is neither True, False nor Unknown');
     if (!daemonSet && derive(allProxies).length === 0) return skip('no Node has a kube-proxy');
     const pods = proxies({ list }, subject.metadata.name);
@@ -75,10 +75,10 @@ export default defineCheck({
     const isLooping = pods.length > 0 && pods.every(pod => isInCrashLoop(pod, older));
     const troubles = pods.map(unreadiness);
     if (troubles.includes(undefined) && !isLooping) return;
-    if (isReplaced()) return skip('something else serves Services');
+    if (isReplaced()) return skip('kube-proxy is replaced');
     const leftOut = daemonSet !== undefined && pods.length === 0 && isLeftOut(subject, daemonSet);
-    const absence = leftOut ? 'its DaemonSet leaves it out' : 'no Pod of kube-proxy is bound to it';
-    const problem = troubles[0]?.problem ?? (isLooping ? 'it crashes again and again' : absence);
+    const absence = leftOut ? 'the DaemonSet excludes this Node' : 'no kube-proxy Pod is scheduled on this Node';
+    const problem = troubles[0]?.problem ?? (isLooping ? 'the Pod keeps crashing' : absence);
     const related = [...pods.map(toRef), own, partOf('ConfigMap'), partOf('ServiceAccount')];
     const hasHealthyPeer = (): boolean => derive(allProxies).some(pod => unreadiness(pod) === undefined);
     const at = { since: troubles[0]?.since, related, hasHealthyPeer };
@@ -86,12 +86,9 @@ export default defineCheck({
   },
 
   *evidence(subject, { get, list, read }) {
-    const {
-      desiredNumberScheduled: desired,
-      currentNumberScheduled: current,
-      numberReady,
-    } = get(DaemonSet, own)?.status ?? {};
-    yield `DaemonSet kube-proxy: ${desired ?? '?'} Nodes wanted, ${current ?? '?'} have a Pod, ${numberReady ?? '?'} are Ready`;
+    const status = get(DaemonSet, own)?.status ?? {};
+    const { desiredNumberScheduled: desired, currentNumberScheduled: current, numberReady } = status;
+    yield `DaemonSet kube-proxy: ${desired ?? '?'} desired, ${current ?? '?'} current, ${numberReady ?? '?'} ready`;
     const [pod] = proxies({ list }, subject.metadata.name);
     if (pod) yield* lastLogLines(pod, { read });
   },

@@ -12,27 +12,37 @@ export default defineContract(check, {
         on,
         message: 'notRunning',
         text: 'has no Ready kube-proxy: container kube-proxy is in CrashLoopBackOff after 7 restarts',
+        evidence: [
+          'DaemonSet kube-proxy: 2 desired, 1 current, 1 ready',
+          '(not seen: pods/log: pods/log kube-system/kube-proxy-1/kube-proxy was not recorded)',
+        ],
       },
     ],
     'fail-between-two-crashes': [
-      { on, message: 'notRunning', text: 'has no Ready kube-proxy: it crashes again and again' },
+      { on, message: 'notRunning', text: 'has no Ready kube-proxy: the Pod keeps crashing' },
     ],
     'fail-none-ready': [
       { on, message: 'noneRunning' },
       {
         on: 'Node worker-2',
         message: 'noneRunning',
-        text: 'has no Ready kube-proxy, and no other Node has: container kube-proxy is in CrashLoopBackOff after 7 restarts',
+        text: 'has no Ready kube-proxy, and neither has any other Node: container kube-proxy is in CrashLoopBackOff after 7 restarts',
       },
     ],
     'fail-left-out-by-its-node-selector': [
       {
         on: 'Node worker-2',
         message: 'notRunning',
-        text: 'has no Ready kube-proxy: its DaemonSet leaves it out',
+        text: 'has no Ready kube-proxy: the DaemonSet excludes this Node',
       },
     ],
-    'fail-daemon-set-missing': [{ on: daemonSet, message: 'absent' }],
+    'fail-daemon-set-missing': [
+      {
+        on: daemonSet,
+        message: 'absent',
+        text: 'does not exist, and neither static kube-proxy Pods nor a known kube-proxy replacement were found',
+      },
+    ],
     'fail-deleted-and-rules-still-work': [{ on: daemonSet, message: 'absent' }],
     'fail-cilium-beside-kube-proxy': [{ on: daemonSet, message: 'absent' }],
     'fail-calico-without-ebpf': [{ on: daemonSet, message: 'absent' }],
@@ -71,8 +81,8 @@ export default defineContract(check, {
     'na-replaced-says-the-option': { replacement: 'yes' },
   },
   healthyWithout: {
-    'Pod status.(containerStatuses[].lastState.terminated)': 'a Pod that is Ready and of which no crash is known runs',
+    'Pod status.(containerStatuses[].lastState.terminated)': 'a Ready Pod without a recorded crash is healthy',
     'Node (status.conditions[].type)': 'node/heartbeat-lost reports a Node without a Ready condition',
-    'DaemonSet spec.template.spec.containers[].(args[])': 'kube-router serves Services unless it is told not to',
+    'DaemonSet spec.template.spec.containers[].(args[])': 'kube-router replaces kube-proxy by default',
   },
 });

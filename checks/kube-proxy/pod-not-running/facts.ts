@@ -14,7 +14,7 @@ import {
 
 /**
  * Does a Ready Pod of cluster DNS prove that Services work? CoreDNS is Ready only after it has read the cluster's
- * Services. CoreDNS reads them from the API server, at the address of a Service.
+ * Services. CoreDNS reads them from the API server, through a ClusterIP.
  */
 export const dnsUsesServices = (
   settings: Settings,
@@ -48,15 +48,12 @@ export const isLeftOut = (node: Node, { metadata, spec }: DaemonSet): boolean =>
   return !allowsNode(pod, node);
 };
 
-/**
- * Says why a Node needs no Pod of kube-proxy. The Node does not run Linux, is virtual, or runs kube-proxy within its
- * agent. Undefined: the Node needs a Pod of kube-proxy.
- */
+/** Why a Node needs no kube-proxy Pod. Undefined: the Node needs such a Pod. */
 export function needsNoPod(node: Node): string | undefined {
   const { labels = {} } = node.metadata;
   const { operatingSystem } = node.status?.nodeInfo ?? {};
-  if ((operatingSystem ?? labels['kubernetes.io/os'] ?? 'linux') !== 'linux') return 'is no Linux Node';
-  if (isVirtualNode(node)) return 'is virtual';
+  if ((operatingSystem ?? labels['kubernetes.io/os'] ?? 'linux') !== 'linux') return 'is not a Linux Node';
+  if (isVirtualNode(node)) return 'is a virtual Node';
   return distributionOf(node).embedsKubeProxy ? 'runs kube-proxy within its agent' : undefined;
 }
 
@@ -70,15 +67,15 @@ function isProxy({ metadata: { name, labels = {}, annotations } }: Pod): boolean
   return name.startsWith('kube-proxy-') && annotations?.['kubernetes.io/config.mirror'] !== undefined;
 }
 
-/** If one of these DaemonSets exists in any namespace, the DaemonSet serves Services in place of kube-proxy. */
-const whole: Readonly<Record<string, string>> = {
+/** If one of these DaemonSets exists in any namespace, the DaemonSet replaces kube-proxy. */
+const replacements: Readonly<Record<string, string>> = {
   'ovnkube-node': 'OVN-Kubernetes',
   sdn: 'OpenShift SDN',
   anetd: 'GKE Dataplane V2',
 };
 
 /**
- * Finds the program that serves Services in place of kube-proxy. Undefined: no known program does so.
+ * Finds the kube-proxy replacement. Undefined: no known replacement runs.
  * https://docs.cilium.io/en/stable/network/kubernetes/kubeproxy-free/
  */
 export function replacementIn({
@@ -86,11 +83,13 @@ export function replacementIn({
   list,
 }: Pick<Reader<typeof ConfigMap | typeof DaemonSet | typeof FelixConfiguration>, 'get' | 'list'>): string | undefined {
   const daemons = list(DaemonSet);
-  const found = daemons.flatMap(({ metadata }) => (Object.hasOwn(whole, metadata.name) ? whole[metadata.name] : []));
+  const found = daemons.flatMap(({ metadata }) =>
+    Object.hasOwn(replacements, metadata.name) ? replacements[metadata.name] : [],
+  );
   if (found[0]) return found[0];
   const routers = daemons.filter(({ metadata }) => metadata.name === 'kube-router');
   const containers = routers.flatMap(({ spec }) => spec?.template?.spec?.containers ?? []);
-  // kube-router serves Services by default.
+  // kube-router replaces kube-proxy by default.
   if (containers.length > 0 && containers.every(container => flagValue(container, 'run-service-proxy') !== 'false'))
     return 'kube-router';
   const cilium = get(ConfigMap, { namespace: 'kube-system', name: 'cilium-config' })?.data ?? {};

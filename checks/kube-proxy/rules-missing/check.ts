@@ -4,7 +4,7 @@ import { defineCheck, joinSome, readyEndpoints, servesPort, settingsOfMachine, s
 
 export default defineCheck({
   version: 1,
-  title: 'Every Node has the packet rules of all Services',
+  title: 'Every Node has the iptables rules of all Services',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/reference/networking/virtual-ips/',
@@ -13,9 +13,9 @@ export default defineCheck({
   reads: [EndpointSlice, Pod, Service],
   documents: [NodeSettings],
   grace: '1m',
-  messages: { missing: 'has no packet rules for {count} of {all} Services with ready endpoints: {services}' },
+  messages: { missing: 'has no iptables rules for {count} of {all} Services with ready endpoints: {services}' },
   repair:
-    'kubectl delete pod -n kube-system -l k8s-app=kube-proxy --field-selector spec.nodeName={object.name}  # a new Pod writes all rules',
+    'kubectl delete pod -n kube-system -l k8s-app=kube-proxy --field-selector spec.nodeName={object.name}  # the new Pod rewrites all rules',
   causedBy: {
     'kube-proxy/api-unreachable': 'same-node',
     'kube-proxy/pod-not-running': 'same-node',
@@ -39,7 +39,7 @@ export default defineCheck({
     const missing = expected.filter(({ rule }) => !rules.has(rule));
     // Other modes of kube-proxy write their rules elsewhere. Then there is no rule at all, as after a flush.
     if (expected.length > 0 && missing.length === expected.length && !settings.serviceChains)
-      return cannotTell('its rules are not written by iptables');
+      return cannotTell('has no iptables chains for Services: kube-proxy may use another mode');
     const data = {
       count: missing.length,
       all: expected.length,

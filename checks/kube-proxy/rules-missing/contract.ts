@@ -6,7 +6,9 @@ const on = 'Node cp-1';
 export default defineContract(check, {
   pass: ['pass-all-rules', 'pass-no-service'],
   fail: {
-    'fail-one-missing': [{ on, message: 'missing' }],
+    'fail-one-missing': [
+      { on, message: 'missing', text: 'has no iptables rules for 1 of 1 Services with ready endpoints: shop/web' },
+    ],
     'fail-none': [{ on, message: 'missing' }],
   },
   notApplicable: ['na-no-kube-proxy', 'na-no-machine'],
@@ -15,9 +17,9 @@ export default defineContract(check, {
   options: { 'fail-one-missing': { grace: '0s' }, 'fail-none': { grace: '0s' } },
   healthyWithout: {
     'Pod metadata.(labels.k8s-app)': 'a cluster without kube-proxy has other rules',
-    'Service spec.(clusterIP)': 'a Service without an address has no rule',
+    'Service spec.(clusterIP)': 'a Service without a ClusterIP has no rule',
     'Service spec.(ports[])': 'a Service without a port has no rule',
-    'EndpointSlice metadata.**': 'the slice belongs to another Service',
+    'EndpointSlice metadata.**': 'the EndpointSlice belongs to another Service',
     'EndpointSlice (ports[].port)': 'a Service without a port has no rule',
     'EndpointSlice (endpoints[])': 'a Service without an endpoint has no rule',
   },

@@ -4,7 +4,7 @@ import { defineCheck, joinSome, prefetch, testablePorts, toRef } from 'kubefault
 
 export default defineCheck({
   version: 1,
-  title: 'Every Service answers at its own address if its Pods answer',
+  title: 'Every Service is reachable at its ClusterIP if its Pods are reachable',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/#does-the-service-work-by-ip',
@@ -13,13 +13,13 @@ export default defineCheck({
   reads: [EndpointSlice, NetworkPolicy, Pod],
   documents: [ProbeConnection, ProbePlaces],
   messages: {
-    unreachable: 'does not answer at {address} from {nodes} ({result}), although its Pods do',
+    unreachable: 'is unreachable at ClusterIP {address} from {nodes} ({result}), although its Pods answer',
     nowhere: {
-      text: 'answers at {address} from no Node ({result}), although its Pods do',
+      text: 'is unreachable at ClusterIP {address} from every tested Node ({result}), although its Pods answer',
       severity: 'critical',
     },
   },
-  repair: 'Restart kube-proxy on {nodes}: delete its Pod in kube-system, and a new Pod writes all rules.',
+  repair: 'Restart kube-proxy on {nodes}: delete its Pod in kube-system. The new Pod rewrites all rules.',
   causedBy: {
     'kube-proxy/pod-not-running': 'related',
     'kube-proxy/healthz-failing': 'related',
@@ -32,15 +32,15 @@ export default defineCheck({
 
   examine(service, { derive, list, read, report, skip }) {
     const { clusterIP = 'None', internalTrafficPolicy } = service.spec ?? {};
-    if (clusterIP === 'None' || clusterIP === '') return skip('has no address of its own');
-    if (internalTrafficPolicy === 'Local') return skip('answers only on the Nodes of its Pods');
+    if (clusterIP === 'None' || clusterIP === '') return skip('has no ClusterIP');
+    if (internalTrafficPolicy === 'Local') return skip('has internalTrafficPolicy Local');
     const [port] = testablePorts(service, { derive, list, skip });
     if (!port) return;
     const { places } = read(ProbePlaces, {});
     const toService = places.map(({ node: from }) => ({ from, host: clusterIP, port: port.port }));
     prefetch(read, ProbeConnection, toService);
     const failing = toService.filter(key => read(ProbeConnection, key) !== 'connected');
-    // If a single Pod does not answer, the address of the Service can lead to this Pod.
+    // If a single Pod does not answer, the ClusterIP can route to this Pod.
     const toPods = (from: string) => port.endpoints.map(({ address, port }) => ({ from, host: address, port }));
     prefetch(
       read,

@@ -4,7 +4,7 @@ import { defineCheck, formatRef, joinSome, prefetch, testablePorts } from 'kubef
 
 export default defineCheck({
   version: 1,
-  title: 'Every ready endpoint of a Service answers at its own address',
+  title: 'Every ready endpoint of a Service is reachable at its IP address',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/#are-the-pods-working',
@@ -14,13 +14,13 @@ export default defineCheck({
   documents: [ProbeConnection, ProbePlaces],
   messages: {
     unreachable: {
-      text: 'leads to {endpoint} at {address}, which does not answer from {nodes} ({result})',
-      repair: 'Look for a firewall or a route between {nodes} and {address}.',
+      text: 'routes to {endpoint} at {address}, which is unreachable from {nodes} ({result})',
+      repair: 'Check the firewalls and the routes between {nodes} and {address}.',
     },
     refused: {
-      text: 'leads to {endpoint} at {address}, where no program listens',
+      text: 'routes to {endpoint} at {address}, where no process listens (connection refused)',
       severity: 'medium',
-      repair: 'kubectl edit {object}  # set targetPort of port {port} to the port on which the program listens',
+      repair: 'kubectl edit {object}  # set targetPort of port {port} to the port on which the process listens',
     },
   },
   causedBy: {

@@ -4,7 +4,7 @@ import { type Difference, isManaged, missingPods, staleEndpoints } from './facts
 
 export default defineCheck({
   version: 1,
-  title: 'Every Service sends requests to exactly the Ready Pods that its selector matches',
+  title: 'Every Service routes traffic to exactly the Ready Pods that its selector matches',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/services-networking/endpoint-slices/',
@@ -13,11 +13,11 @@ export default defineCheck({
   reads: [EndpointSlice, Pod],
   grace: '2m',
   messages: {
-    missing: 'sends no requests to Ready Pods, because no EndpointSlice has them: {pods}',
-    stale: 'sends requests to outdated endpoints: {endpoints}',
+    missing: 'routes no traffic to Ready Pods that are missing from its EndpointSlices: {pods}',
+    stale: 'routes traffic to stale endpoints: {endpoints}',
   },
   repair:
-    'kubectl logs -n kube-system -l component=kube-controller-manager --tail=-1 | grep -i endpoint  # says why it does not write them',
+    'kubectl logs -n kube-system -l component=kube-controller-manager --tail=-1 | grep -i endpoint  # shows why EndpointSlices are not updated',
   causedBy: { 'control-plane/controller-manager-inactive': 'cluster-wide' },
 
   examine(service, { get, list, report, skip }) {

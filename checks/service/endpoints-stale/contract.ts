@@ -10,7 +10,8 @@ export default defineContract(check, {
       {
         on,
         message: 'missing',
-        text: 'sends no requests to Ready Pods, because no EndpointSlice has them: cart-2',
+        text: 'routes no traffic to Ready Pods that are missing from its EndpointSlices: cart-2',
+        evidence: ['EndpointSlice cart-a has 1 endpoints'],
       },
     ],
     'fail-endpoints-null': [{ on, message: 'missing' }],
@@ -19,7 +20,7 @@ export default defineContract(check, {
       {
         on,
         message: 'stale',
-        text: 'sends requests to outdated endpoints: 10.0.0.8 (Pod cart-1 has another address)',
+        text: 'routes traffic to stale endpoints: 10.0.0.8 (Pod cart-1 has another IP address)',
       },
     ],
     'fail-pod-replaced': [{ on, message: 'stale' }],
@@ -28,16 +29,15 @@ export default defineContract(check, {
   notApplicable: ['na-no-selector', 'na-external-name', 'na-other-controller', 'na-being-deleted'],
   inconclusive: ['inconclusive-ready-just-now', 'inconclusive-pod-gone'],
   healthyWithout: {
-    'Service spec.selector': 'nobody but its owner writes the endpoints of a Service without a selector',
-    'Service spec.selector.**': 'nobody but its owner writes the endpoints of a Service without a selector',
+    'Service spec.selector': 'Kubernetes does not manage the endpoints of a Service without a selector',
+    'Service spec.selector.**': 'Kubernetes does not manage the endpoints of a Service without a selector',
     'Pod metadata.labels': 'the selector does not match a Pod without the label',
     'Pod metadata.labels.**': 'the selector does not match a Pod without the label',
     'Pod metadata.uid': 'the API server gives every Pod a uid',
     'Pod status': 'a Pod that no kubelet has acknowledged is not Ready',
     'Pod status.**': 'a Pod without the condition Ready is not Ready yet',
-    'EndpointSlice metadata.labels.**':
-      'the endpoint controller labels its slices, so this slice is of another controller',
-    'EndpointSlice endpoints[].**': 'an endpoint that names no Pod is not of the endpoint controller',
-    'EndpointSlice endpoints[]': 'a slice without the endpoint sends it no requests',
+    'EndpointSlice metadata.labels.**': 'an EndpointSlice without the managed-by label belongs to another controller',
+    'EndpointSlice endpoints[].**': 'an endpoint without a targetRef does not come from the EndpointSlice controller',
+    'EndpointSlice endpoints[]': 'an endpoint that is not listed gets no traffic',
   },
 });

@@ -13,13 +13,13 @@ import {
 /** A difference between the EndpointSlices of a Service and its Pods. */
 export interface Difference {
   readonly pod: string;
-  /** RFC 3339. Undefined: the evidence does not say since when. */
+  /** RFC 3339. Undefined: the time is unknown. */
   readonly since: string | undefined;
   /** `10.0.0.8 (Pod cart-1 does not exist)` */
   readonly words: string;
 }
 
-/** Does the endpoint controller of Kubernetes write this slice? */
+/** Does the EndpointSlice controller of Kubernetes manage this slice? */
 export const isManaged = ({ metadata }: EndpointSlice): boolean =>
   metadata.labels?.['endpointslice.kubernetes.io/managed-by'] === 'endpointslice-controller.k8s.io';
 
@@ -46,7 +46,7 @@ export function missingPods(
     }));
 }
 
-/** The ready endpoints whose Pod cannot take requests at this address. */
+/** The ready endpoints whose Pod cannot accept traffic at this IP address. */
 export function staleEndpoints(
   { metadata: { namespace }, spec }: Service,
   slices: readonly EndpointSlice[],
@@ -63,7 +63,7 @@ export function staleEndpoints(
     let why: string;
     if (!pod) why = 'does not exist';
     else if (isOther) why = 'was replaced by another Pod of this name';
-    else if (!hasAddress) why = 'has another address';
+    else if (!hasAddress) why = 'has another IP address';
     else if (ready?.status === 'False' && !spec?.publishNotReadyAddresses) why = 'is not Ready';
     else return [];
     return [{ pod: name, since: ready?.lastTransitionTime, words: `${addresses[0]} (Pod ${name} ${why})` }];

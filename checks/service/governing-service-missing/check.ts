@@ -3,7 +3,7 @@ import { defineCheck, formatLabels, selectsTemplate, toRef } from 'kubefault/sdk
 
 export default defineCheck({
   version: 1,
-  title: 'Every StatefulSet whose Pods need names in DNS has its headless Service',
+  title: 'Every StatefulSet whose Pods need DNS names has its headless Service',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#stable-network-id',
@@ -14,17 +14,17 @@ export default defineCheck({
   since: { written: 'spec' },
   messages: {
     missing: {
-      text: 'names Service {service}, which does not exist, so {host} does not resolve',
+      text: 'has serviceName {service}, but this Service does not exist, so {host} does not resolve',
       repair:
         'kubectl create service clusterip {service} --clusterip=None -n {object.namespace}  # then set its selector to {labels}',
     },
     notHeadless: {
-      text: 'names Service {service}, which is not headless, so {host} does not resolve',
+      text: 'has serviceName {service}, but this Service is not headless, so {host} does not resolve',
       repair:
         'Create Service {service} again with clusterIP: None, or give the StatefulSet a headless Service of its own.',
     },
     selectsOthers: {
-      text: 'names Service {service}, which does not select its Pods, so {host} does not resolve',
+      text: 'has serviceName {service}, but this Service does not select its Pods, so {host} does not resolve',
       repair: 'kubectl set selector service/{service} {labels} -n {object.namespace}',
     },
   },
@@ -32,12 +32,12 @@ export default defineCheck({
   examine(statefulSet, { get, report, skip }) {
     const { name, namespace } = statefulSet.metadata;
     const { replicas = 1, serviceName, template } = statefulSet.spec ?? {};
-    if (!serviceName) return skip('names no Service');
+    if (!serviceName) return skip('has no serviceName');
     const host = `${name}-0.${serviceName}`;
-    // Many charts name a Service that does not exist. A single Pod without peers works without names.
+    // Many charts refer to a Service that does not exist. A single Pod without peers needs no DNS name.
     const texts = (template?.spec?.containers ?? []).flatMap(({ args = [], command = [] }) => [...command, ...args]);
     if (replicas < 2 && !texts.some(text => text.includes(`.${serviceName}`)))
-      return skip('has at most one Pod, which names no other');
+      return skip('has at most one Pod, which refers to no peer');
 
     const labels = template?.metadata?.labels ?? {};
     const data = { service: serviceName, host, labels: formatLabels(labels) };
@@ -46,7 +46,7 @@ export default defineCheck({
     if (!service) return report('missing', data, at);
     if (service.spec?.clusterIP !== 'None') return report('notHeadless', data, at);
     const { selector = {} } = service.spec;
-    if (Object.keys(selector).length === 0) return skip('has a Service whose endpoints somebody else manages');
+    if (Object.keys(selector).length === 0) return skip('has a Service without a selector');
     if (!selectsTemplate(selector, { of: toRef(statefulSet), labels })) report('selectsOthers', data, at);
   },
 });

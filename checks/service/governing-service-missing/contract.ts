@@ -7,18 +7,34 @@ export default defineContract(check, {
   pass: ['pass-headless', 'pass-selects-one-pod'],
   fail: {
     'fail-service-missing': [
-      { on, message: 'missing', text: 'names Service db, which does not exist, so db-0.db does not resolve' },
+      {
+        on,
+        message: 'missing',
+        text: 'has serviceName db, but this Service does not exist, so db-0.db does not resolve',
+      },
     ],
     'fail-one-pod-names-peer': [{ on, message: 'missing' }],
-    'fail-not-headless': [{ on, message: 'notHeadless' }],
-    'fail-selects-others': [{ on, message: 'selectsOthers' }],
+    'fail-not-headless': [
+      {
+        on,
+        message: 'notHeadless',
+        text: 'has serviceName db, but this Service is not headless, so db-0.db does not resolve',
+      },
+    ],
+    'fail-selects-others': [
+      {
+        on,
+        message: 'selectsOthers',
+        text: 'has serviceName db, but this Service does not select its Pods, so db-0.db does not resolve',
+      },
+    ],
   },
   notApplicable: ['na-one-pod', 'na-names-no-service', 'na-endpoints-by-hand', 'na-being-deleted'],
   inconclusive: ['inconclusive-created-just-now'],
   healthyWithout: {
-    'StatefulSet spec.replicas': 'one Pod needs no names',
-    'StatefulSet spec.serviceName': 'a StatefulSet without a Service wants no names',
-    'StatefulSet spec.template.**': 'a Pod that names no other Pod needs no names',
-    'Service spec.selector.**': 'somebody else manages the endpoints of such a Service',
+    'StatefulSet spec.replicas': 'a single Pod needs no DNS name',
+    'StatefulSet spec.serviceName': 'a StatefulSet without a serviceName requests no DNS names',
+    'StatefulSet spec.template.**': 'a Pod that refers to no peer needs no DNS name',
+    'Service spec.selector.**': 'Kubernetes does not manage the endpoints of a Service without a selector',
   },
 });

@@ -4,7 +4,7 @@ import { defineCheck, needsFurtherPods, placeOn, prefetch } from 'kubefault/sdk'
 
 export default defineCheck({
   version: 1,
-  title: 'Every Pod reaches itself through its own Service',
+  title: 'Every Pod can reach itself through its own Service (hairpin traffic)',
   severity: 'medium',
   profile: 'platform',
   reference:
@@ -13,7 +13,7 @@ export default defineCheck({
   reads: [Service],
   documents: [ProbeConnection, ProbePlaces],
   messages: {
-    unreachable: 'has Pods that cannot reach themselves through their own Service ({result})',
+    unreachable: 'fails hairpin traffic: its Pods cannot reach themselves through their own Service ({result})',
   },
   repair:
     'Set hairpinMode: true for the bridge plugin in /etc/cni/net.d on Node {object.name}. New Pods get the setting.',
@@ -30,7 +30,7 @@ export default defineCheck({
     prefetch(read, ProbeConnection, clusterIP ? [toItself, toOther] : [toItself]);
     const result = read(ProbeConnection, toItself);
     if (result === 'connected') return;
-    if (result === 'refused') return cannotTell('the Node does not know the Service of the test yet');
+    if (result === 'refused') return cannotTell('the Node has no rules for the test Service yet');
     if (!clusterIP || read(ProbeConnection, toOther) !== 'connected') return skip('has Pods that reach no Service');
     report('unreachable', { result });
   },

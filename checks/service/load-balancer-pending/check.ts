@@ -4,7 +4,7 @@ import { defineCheck, formatEvent, toRef } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every Service of type LoadBalancer has an external address',
+  title: 'Every Service of type LoadBalancer has an external IP address or hostname',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/services-networking/service/#loadbalancer',
@@ -15,21 +15,22 @@ export default defineCheck({
   since: { written: 'spec' },
   options: {
     unmanagedClasses: {
-      description: 'Values of loadBalancerClass that no controller of this cluster serves on purpose',
+      description: 'Values of loadBalancerClass that intentionally have no controller in this cluster',
       type: 'array',
       items: { type: 'string' },
       default: [] as readonly string[],
     },
   },
-  messages: { pending: 'has no external address yet' },
+  messages: { pending: 'has no load balancer address: EXTERNAL-IP is <pending>' },
   repair:
-    'kubectl describe {object}  # without an event about it, no load balancer controller runs: install one, or use an Ingress',
+    'kubectl describe {object}  # if there is no event, no load balancer controller runs: install one, or use an Ingress',
   causedBy: { 'control-plane/cloud-controller-manager-missing': 'cluster-wide' },
 
   examine({ spec, status }, { options, report, skip }) {
-    if (spec?.type !== 'LoadBalancer') return skip('is no LoadBalancer');
-    if (options.unmanagedClasses.includes(spec.loadBalancerClass ?? '')) return skip('has a class that nobody serves');
-    if (spec.externalIPs?.length) return skip('names its external addresses itself');
+    if (spec?.type !== 'LoadBalancer') return skip('is not a LoadBalancer');
+    if (options.unmanagedClasses.includes(spec.loadBalancerClass ?? ''))
+      return skip('has a loadBalancerClass in unmanagedClasses');
+    if (spec.externalIPs?.length) return skip('sets externalIPs');
     if (status?.loadBalancer?.ingress?.some(({ hostname, ip }) => hostname || ip)) return;
     report('pending', {});
   },

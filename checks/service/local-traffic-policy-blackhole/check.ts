@@ -26,7 +26,7 @@ export default defineCheck({
   grace: '5m',
   options: {
     minNodes: {
-      description: 'Nodes that should have a ready Pod of a Service with a node port',
+      description: 'Number of Nodes on which a NodePort Service needs a ready Pod',
       type: 'integer',
       minimum: 1,
       default: 2,
@@ -34,25 +34,26 @@ export default defineCheck({
   },
   messages: {
     nodePort: {
-      text: 'has a ready Pod only on {serving}, and drops requests to its node port on all other Nodes',
+      text: 'has externalTrafficPolicy Local and a ready Pod only on {serving}, so all other Nodes drop traffic to its NodePort',
       repair: 'kubectl edit {object}  # set externalTrafficPolicy: Cluster, or run its Pods on more Nodes',
     },
     internal: {
-      text: 'has no ready Pod on {nodes}, and drops requests from the Pods there',
+      text: 'has internalTrafficPolicy Local and no ready Pod on {nodes}, so traffic from the Pods there is dropped',
       repair: 'kubectl edit {object}  # set internalTrafficPolicy: Cluster, or run its Pods as a DaemonSet',
     },
   },
 
   examine(service, { cannotTell, derive, list, options, report, skip }) {
     const { externalTrafficPolicy, internalTrafficPolicy, type } = service.spec ?? {};
-    // A load balancer asks each Node whether it has a ready Pod, and leaves out the others.
+    // A load balancer health-checks each Node, and leaves out the Nodes without a ready Pod.
     const isExternal = externalTrafficPolicy === 'Local' && type === 'NodePort';
-    if (!isExternal && internalTrafficPolicy !== 'Local') return skip('sends requests to any Node');
+    if (!isExternal && internalTrafficPolicy !== 'Local')
+      return skip('has traffic policy Cluster, or is behind a load balancer');
     const slices = slicesOf(service, { list });
     const endpoints = slices.flatMap(readyEndpoints);
     if (endpoints.length === 0) return skip('has no ready Pod on any Node');
     const serving = new Set(endpoints.flatMap(({ nodeName }) => nodeName ?? []));
-    if (endpoints.some(({ nodeName }) => !nodeName)) return cannotTell('an endpoint does not name its Node');
+    if (endpoints.some(({ nodeName }) => !nodeName)) return cannotTell('an endpoint has no nodeName');
     // While Pods are replaced, a Node can lack a ready Pod for a moment.
     const since = latest([
       ...[lastWritten(service.metadata, 'spec')].flatMap(time => time ?? []),

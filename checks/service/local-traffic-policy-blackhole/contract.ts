@@ -15,7 +15,7 @@ export default defineContract(check, {
       {
         on,
         message: 'nodePort',
-        text: 'has a ready Pod only on Node worker-1, and drops requests to its node port on all other Nodes',
+        text: 'has externalTrafficPolicy Local and a ready Pod only on Node worker-1, so all other Nodes drop traffic to its NodePort',
       },
     ],
     'fail-three-nodes-wanted': [{ on, message: 'nodePort' }],
@@ -23,7 +23,7 @@ export default defineContract(check, {
       {
         on,
         message: 'internal',
-        text: 'has no ready Pod on Node worker-2, and drops requests from the Pods there',
+        text: 'has internalTrafficPolicy Local and no ready Pod on Node worker-2, so traffic from the Pods there is dropped',
       },
     ],
   },
@@ -31,13 +31,13 @@ export default defineContract(check, {
   inconclusive: ['inconclusive-endpoint-moved-just-now'],
   options: { 'fail-three-nodes-wanted': { minNodes: 3 } },
   healthyWithout: {
-    'Service spec.externalTrafficPolicy': 'the default policy sends requests to any Node',
-    'Service spec.internalTrafficPolicy': 'the default policy sends requests to any Node',
-    'Service spec.type': 'a Service of another type has no node port',
-    'EndpointSlice metadata.labels.**': 'the slice belongs to another Service, and this one has no ready Pod',
+    'Service spec.externalTrafficPolicy': 'the default policy Cluster routes traffic to any Node',
+    'Service spec.internalTrafficPolicy': 'the default policy Cluster routes traffic to any Node',
+    'Service spec.type': 'a Service of another type is not a NodePort Service',
+    'EndpointSlice metadata.labels.**': 'the EndpointSlice belongs to another Service, and this one has no ready Pod',
     'EndpointSlice endpoints': 'service/no-ready-endpoints reports a Service without a ready Pod',
     'EndpointSlice endpoints[]': 'service/no-ready-endpoints reports a Service without a ready Pod',
-    'Node status.**': 'clients do not use a Node that is not Ready',
-    'Pod spec.nodeName': 'a Pod without a Node sends no requests',
+    'Node status.**': 'clients do not use a NotReady Node',
+    'Pod spec.nodeName': 'a Pod without a Node sends no traffic',
   },
 });

@@ -10,8 +10,8 @@ import {
   toRef,
 } from 'kubefault/sdk';
 
-/** The evidence names at most this many Pods. */
-const mostPods = 5;
+/** The evidence lists at most this many Pods. */
+const maxPods = 5;
 
 /**
  * The first minor version of Kubernetes that finds a port of a sidecar by its name.
@@ -21,7 +21,7 @@ const firstWithSidecars = 33;
 
 export default defineCheck({
   version: 2,
-  title: 'Every port name that a Service leads to is declared by all its Pods',
+  title: 'Every named targetPort of a Service is declared by all its Pods',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/services-networking/service/#field-spec-ports',
@@ -30,13 +30,13 @@ export default defineCheck({
   reads: [Pod, Cluster],
   messages: {
     unresolved:
-      'port {port} leads to a {protocol} port named {name}, and none of its Pods declares one; they declare {declared}',
+      'port {port} has targetPort {name}, but none of its Pods declares a {protocol} port with this name; they declare {declared}',
     partly: {
-      text: 'port {port} leads to a {protocol} port named {name}, and {lacking} of its {pods} declare none; they declare {declared}',
+      text: 'port {port} has targetPort {name}, but a {protocol} port with this name is missing in {lacking} of its {pods}; they declare {declared}',
       severity: 'medium',
     },
     onlySidecar:
-      'port {port} leads to a {protocol} port named {name}, which a sidecar declares, and Kubernetes {version} does not find ports of sidecars by name',
+      'port {port} has targetPort {name}, a {protocol} port of a sidecar, but Kubernetes {version} does not resolve named ports of sidecars',
   },
   // A number works even if a Pod does not declare the port.
   repair:
@@ -46,7 +46,7 @@ export default defineCheck({
     const { type, ports = [], selector = {} } = service.spec ?? {};
     if (type === 'ExternalName') return skip('is an ExternalName');
     if (Object.keys(selector).length === 0) return skip('has no selector');
-    if (!ports.some(({ targetPort }) => typeof targetPort === 'string')) return skip('leads to no port by its name');
+    if (!ports.some(({ targetPort }) => typeof targetPort === 'string')) return skip('has no named targetPort');
     const pods = selectedPods(service, { list }).filter(isLive);
     if (pods.length === 0) return skip('selects no live Pod');
     for (const [i, { port: number, protocol = 'TCP', targetPort: name }] of ports.entries()) {
@@ -80,7 +80,7 @@ export default defineCheck({
     const lacking = selectedPods(service, { list }).filter(
       pod => isLive(pod) && named.some(port => !declares(declaredPorts(pod), port.targetPort, port.protocol)),
     );
-    return lacking.slice(0, mostPods).map(pod => `${formatRef(toRef(pod))} lacks it`);
+    return lacking.slice(0, maxPods).map(pod => `${formatRef(toRef(pod))} lacks the named port`);
   },
 });
 

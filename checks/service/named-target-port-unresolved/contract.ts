@@ -18,35 +18,36 @@ export default defineContract(check, {
       {
         on,
         message: 'unresolved',
-        text: 'port 80/TCP leads to a TCP port named http, and none of its Pods declares one; they declare (unnamed) 8080/TCP',
+        text: 'port 80/TCP has targetPort http, but none of its Pods declares a TCP port with this name; they declare (unnamed) 8080/TCP',
       },
     ],
     'fail-nothing-declared': [
       {
         on,
         message: 'unresolved',
-        text: 'port 80/TCP leads to a TCP port named http, and none of its Pods declares one; they declare no port',
+        text: 'port 80/TCP has targetPort http, but none of its Pods declares a TCP port with this name; they declare no port',
       },
     ],
     'fail-other-name': [
       {
         on,
         message: 'unresolved',
-        text: 'port 80/TCP leads to a TCP port named http, and none of its Pods declares one; they declare metrics 9100/TCP, web 8080/TCP',
+        text: 'port 80/TCP has targetPort http, but none of its Pods declares a TCP port with this name; they declare metrics 9100/TCP, web 8080/TCP',
       },
     ],
     'fail-other-protocol': [
       {
         on,
         message: 'unresolved',
-        text: 'port 53/UDP leads to a UDP port named dns, and none of its Pods declares one; they declare dns 5353/TCP',
+        text: 'port 53/UDP has targetPort dns, but none of its Pods declares a UDP port with this name; they declare dns 5353/TCP',
       },
     ],
     'fail-some-pods': [
       {
         on,
         message: 'partly',
-        text: 'port 80/TCP leads to a TCP port named http, and 1 of its 3 Pods declare none; they declare web 8080/TCP',
+        text: 'port 80/TCP has targetPort http, but a TCP port with this name is missing in 1 of its 3 Pods; they declare web 8080/TCP',
+        evidence: ['Pod shop/cart-2 lacks the named port'],
       },
     ],
     'fail-declared-by-init-container': [{ on, message: 'unresolved' }],
@@ -58,7 +59,7 @@ export default defineContract(check, {
       {
         on,
         message: 'onlySidecar',
-        text: 'port 80/TCP leads to a TCP port named http, which a sidecar declares, and Kubernetes v1.32.9 does not find ports of sidecars by name',
+        text: 'port 80/TCP has targetPort http, a TCP port of a sidecar, but Kubernetes v1.32.9 does not resolve named ports of sidecars',
       },
     ],
     'fail-pending-pod': [{ on, message: 'unresolved' }],
@@ -77,11 +78,11 @@ export default defineContract(check, {
   inconclusive: ['inconclusive-sidecar-and-unknown-version'],
   healthyWithout: {
     'Service spec.selector': 'the endpoints of a Service without a selector are set by hand',
-    'Service spec.selector.app': 'the only label of the selector',
-    'Service spec.ports': 'a Service without ports leads nowhere',
-    'Service spec.ports[]': 'the port that leads nowhere',
-    'Service spec.ports[].targetPort': 'not set means the number of the port, which any Pod may listen on',
-    'Service spec.ports[].protocol': 'not set means TCP, and the Pod declares the name for it',
-    'Pod metadata.(labels.app)': 'a Pod without the label is not behind the Service',
+    'Service spec.selector.app': 'without its only label, the selector is empty',
+    'Service spec.ports': 'a Service without ports has no targetPort',
+    'Service spec.ports[]': 'without the broken port, the Service is healthy',
+    'Service spec.ports[].targetPort': 'targetPort defaults to port, which needs no declaration',
+    'Service spec.ports[].protocol': 'protocol defaults to TCP, for which the Pod declares the name',
+    'Pod metadata.(labels.app)': 'the Service does not select a Pod without the label',
   },
 });

@@ -22,7 +22,7 @@ import { emptySince, referrers, referrersOf, usersOf } from './facts.ts';
 
 export default defineCheck({
   version: 3,
-  title: 'Every Service with a selector or a referrer has a ready endpoint',
+  title: 'Every Service that has a selector or is referenced has a ready endpoint',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/',
@@ -33,20 +33,20 @@ export default defineCheck({
   options: {
     ignoreScaledToZero: {
       description:
-        'Skip a Service whose selector matches only workloads that want no Pods, if nothing needs the Service',
+        'Skip a Service whose selector matches only workloads that are scaled to zero, if nothing needs the Service',
       type: 'boolean',
       default: true,
     },
   },
   messages: {
-    noEndpoint: 'has no endpoint',
+    noEndpoint: 'has no endpoints',
     noLeader: {
-      text: 'has no endpoint: no Pod has {role}',
+      text: 'has no endpoints: no Pod has the label {role}',
       repair: 'Start or repair the operator that gives one of the Pods the label {role}.',
     },
     noneReady: 'has {endpoints}, and none is ready',
     scaledToZero: {
-      text: 'has no endpoint: {workload} wants no Pods, and {user} needs the Service',
+      text: 'has no endpoints: {workload} has 0 desired Pods, but {user} needs the Service',
       repair: 'kubectl scale {suspect} -n {object.namespace} --replicas=1',
     },
   },
@@ -69,12 +69,13 @@ export default defineCheck({
     const slices = slicesOf(service, { list });
     const ready = slices.filter(slice => readyEndpoints(slice).length > 0);
     const reachable = !ports?.length || ready.some(slice => slice.ports?.length);
-    if (ready.length > 0) return reachable ? undefined : skip('has ready endpoints and reaches no port of theirs');
+    if (ready.length > 0)
+      return reachable ? undefined : skip('has ready endpoints, but its EndpointSlices have no ports');
     const pods = selectedPods(service, { list });
     const related = Object.keys(selector).length === 0 ? referrersOf(service, { list }) : undefined;
     if (related?.length === 0) return skip('has no selector, and nothing refers to it');
     const live = pods.filter(isLive);
-    // The events of this object say why the Service has no Ready Pod.
+    // The events of this object report why the Service has no Ready Pod.
     let suspect = toRef(live.find(pod => !isReady(pod)) ?? live[0] ?? service);
     let role: string | undefined;
     if (!related && live.length === 0) {
@@ -86,7 +87,7 @@ export default defineCheck({
       if (options.ignoreScaledToZero && idle && !isWanted) {
         const users = usersOf(service, { get, list });
         const [user] = users;
-        if (!user) return skip('its workloads want no Pods');
+        if (!user) return skip('its workloads have 0 desired Pods');
         const data = { workload: formatRef(idle.of), user: formatRef(user), suspect: nameForKubectl(idle.of) };
         return report('scaledToZero', data, { since: emptySince(service, slices, pods), related: users.slice(0, 10) });
       }
@@ -101,7 +102,7 @@ export default defineCheck({
       ...(isUpToDate ? ['control-plane/controller-manager-inactive'] : []),
       ...(live.length > 0 ? ['rollout/paused'] : []),
     ];
-    // A Pod that crashes again and again is Ready in between, and each crash looks like the begin.
+    // A crash-looping Pod is Ready between crashes, so `since` is only the latest crash.
     const recurs = live.some(pod => containerStatuses(pod).some(({ restartCount = 0 }) => restartCount > 0));
     const at = { since: emptySince(service, slices, pods), recurs, related: related ?? [], notCausedBy };
     const endpoints = slices.flatMap(slice => slice.endpoints ?? []).length;

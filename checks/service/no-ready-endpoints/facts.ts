@@ -19,7 +19,7 @@ import {
   toRef,
 } from 'kubefault/sdk';
 
-/** This annotation of a slice says when its Pods changed. The endpoint controller sets the annotation. */
+/** The EndpointSlice controller sets this annotation to the time when the Pods of a slice changed. */
 const changed = 'endpoints.kubernetes.io/last-change-trigger-time';
 
 /** The best estimate of when a Service lost its last ready endpoint (RFC 3339). */
@@ -34,20 +34,20 @@ export const emptySince = (
 
 const clusterWide = [ValidatingWebhookConfiguration, MutatingWebhookConfiguration, APIService] as const;
 
-/** Objects of these kinds can name a Service. */
+/** Objects of these kinds can refer to a Service. */
 export const referrers = [Ingress, ...clusterWide] as const;
 
-/** The Ingresses, webhook configurations and APIServices that name a Service. */
+/** The Ingresses, webhook configurations and APIServices that refer to a Service. */
 export function referrersOf(
   { metadata: { name, namespace = '' } }: Service,
   { list }: Pick<Reader<(typeof referrers)[number]>, 'list'>,
 ): readonly Ref[] {
   const all = [...list(Ingress, { namespace }), ...clusterWide.flatMap(of => list(of))];
-  const isIt = (ref: Ref): boolean => ref.name === name && (ref.namespace ?? namespace) === namespace;
-  return all.filter(referrer => servicesNamedBy(referrer).some(isIt)).map(toRef);
+  const isThisService = (ref: Ref): boolean => ref.name === name && (ref.namespace ?? namespace) === namespace;
+  return all.filter(referrer => servicesNamedBy(referrer).some(isThisService)).map(toRef);
 }
 
-/** The objects that name a Service, and the live Pods of its namespace that are told to reach the Service. */
+/** The objects that refer to a Service, and the live Pods of its namespace that are configured to reach it. */
 export function usersOf(
   service: Service,
   reader: Pick<Reader<(typeof referrers)[number] | typeof Pod | typeof Service>, 'get' | 'list'>,

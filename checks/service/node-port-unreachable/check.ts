@@ -4,7 +4,7 @@ import { defineCheck, joinSome, prefetch, readyEndpoints, slicesOf, testablePort
 
 export default defineCheck({
   version: 1,
-  title: 'Every Node answers at the node ports of Services',
+  title: 'Every NodePort of a Service is reachable on every Node',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport',
@@ -13,9 +13,9 @@ export default defineCheck({
   reads: [EndpointSlice, NetworkPolicy, Node, Pod],
   documents: [ProbeConnection, ProbePlaces],
   messages: {
-    unreachable: 'does not answer at node port {port} of {nodes} ({result}), although it answers at {address}',
+    unreachable: 'is unreachable at NodePort {port} of {nodes} ({result}), although ClusterIP {address} answers',
   },
-  repair: 'Allow TCP port {port} in the firewall of {nodes}, and look at nodePortAddresses of kube-proxy.',
+  repair: 'Allow TCP port {port} in the firewall of {nodes}, and check nodePortAddresses of kube-proxy.',
   causedBy: {
     'service/local-traffic-policy-blackhole': 'same-object',
     'service/cluster-ip-unreachable': 'same-object',
@@ -25,7 +25,7 @@ export default defineCheck({
   examine(service, { derive, get, list, read, report, skip }) {
     const { clusterIP = '', externalTrafficPolicy } = service.spec ?? {};
     const port = testablePorts(service, { derive, list, skip }).find(({ nodePort }) => nodePort);
-    if (!port?.nodePort) return skip('has no node port that can be tested');
+    if (!port?.nodePort) return skip('has no NodePort that can be tested');
     const { places } = read(ProbePlaces, {});
     const endpoints = slicesOf(service, { list }).flatMap(readyEndpoints);
     const nodesWithPods = new Set(endpoints.map(({ nodeName }) => nodeName));
@@ -33,7 +33,7 @@ export default defineCheck({
       if (externalTrafficPolicy === 'Local' && !nodesWithPods.has(node)) return [];
       const addresses = get(Node, { name: node })?.status?.addresses ?? [];
       const host = addresses.find(({ type }) => type === 'InternalIP')?.address;
-      // Another Node asks, because a Node may treat its own packets in another way.
+      // Another Node connects, because a Node may treat its own packets differently.
       const from = places[(i + 1) % places.length]?.node ?? node;
       return host
         ? [
@@ -53,7 +53,7 @@ export default defineCheck({
     const failing = tests.filter(({ toNode }) => read(ProbeConnection, toNode) !== 'connected');
     const blamed = failing.filter(({ toService }) => read(ProbeConnection, toService) === 'connected');
     const [first] = blamed;
-    if (!first) return failing.length > 0 ? skip('does not answer at its own address either') : undefined;
+    if (!first) return failing.length > 0 ? skip('is unreachable at its ClusterIP too') : undefined;
     const nodes = joinSome(
       blamed.map(({ node }) => `Node ${node}`),
       3,

@@ -14,7 +14,7 @@ import { jobBesideServer, labelsFor, otherProgramOf } from './facts.ts';
 
 export default defineCheck({
   version: 3,
-  title: 'Every Service with a selector matches the Pods of its own program',
+  title: 'Every Service with a selector matches the Pods of its own workload',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/',
@@ -26,12 +26,12 @@ export default defineCheck({
   messages: {
     noMatch: {
       text: 'selector {selector} matches no workload and no Pod; its namespace has {pods}',
-      repair: 'kubectl set selector {object} {meant}  # the labels of the Pods that are meant',
+      repair: 'kubectl set selector {object} {meant}  # the labels of the intended Pods',
     },
     otherProgram: {
-      text: 'selector {selector} matches the Pods of {found}, and not those of {meant}, which no Service selects',
+      text: 'selector {selector} matches the Pods of {found}, but not the Pods of {meant}, which no Service selects',
       confidence: 'suspected',
-      repair: 'kubectl set selector {object} {labels}  # the labels of the Pods that are meant',
+      repair: 'kubectl set selector {object} {labels}  # the labels of the intended Pods',
     },
     jobToo: {
       text: 'selector {selector} also matches the Pods of {job}, which serve none of its ports',
@@ -65,9 +65,9 @@ export default defineCheck({
     const vacancy = vacancyOf(service, { derive, list });
     if (vacancy) return skip(vacancy.reason);
     const pods = plural(list(Pod, { namespace }).length, 'Pod');
-    const namesake = derive(podTemplates)
-      .in(namespace)
-      .find(({ of, labels }) => of.name === name && Object.keys(selector).every(key => key in labels));
+    const namesake = templates.find(
+      ({ of, labels }) => of.name === name && Object.keys(selector).every(key => key in labels),
+    );
     const data = { selector: formatLabels(selector), pods, meant: labelsFor(selector, namesake) };
     report('noMatch', data, { path });
   },
@@ -77,7 +77,7 @@ export default defineCheck({
     return derive(podTemplates)
       .in(service.metadata.namespace ?? '')
       .filter(({ labels }) => selector.some(([key, value]) => key in labels || Object.values(labels).includes(value)))
-      .map(({ of, labels }) => `${formatRef(of)} makes Pods with ${formatLabels(labels)}`);
+      .map(({ of, labels }) => `${formatRef(of)} creates Pods with ${formatLabels(labels)}`);
   },
 });
 

@@ -1,14 +1,14 @@
 import type { Service } from 'kubefault/resources';
 import { type Labels, type PodTemplate, type Ref, selectsTemplate } from 'kubefault/sdk';
 
-/** The selector with the labels of the Pods that are meant: `app=cart,tier=VALUE`. */
+/** The selector with the labels of the intended Pods: `app=cart,tier=VALUE`. */
 export const labelsFor = (selector: Labels, meant: Pick<PodTemplate, 'labels'> | undefined): string =>
   Object.keys(selector)
     .map(key => `${key}=${meant?.labels[key] ?? 'VALUE'}`)
     .join(',');
 
 /**
- * Finds out whether a Service leads to another program. Undefined: nothing says so. Three signs together do:
+ * Finds out whether a Service targets the wrong workload. Undefined: it does not seem so. All three signs must hold:
  * - The namespace has a workload with the name of the Service, and the Service does not select its Pods.
  * - No other Service selects these Pods either.
  * - The workload that the Service selects has an unrelated name. `web-green` is related to `web`.
@@ -32,8 +32,8 @@ export function otherProgramOf(
 const areRelated = (one: string, other: string): boolean => one.includes(other) || other.includes(one);
 
 /**
- * A running Job whose Pods a Service selects beside those of its server. Such a Pod is Ready and gets requests. A named
- * target port leaves out Pods without this port. A Service without an address has no such requests.
+ * A running Job whose Pods a Service selects beside those of its server. Such a Pod is Ready and gets traffic. A named
+ * targetPort leaves out Pods without this port. A headless Service routes no traffic.
  */
 export function jobBesideServer({ spec }: Service, templates: readonly PodTemplate[]): Ref | undefined {
   const selected = templates.filter(template => template.isWanted && selectsTemplate(spec?.selector ?? {}, template));

@@ -16,7 +16,7 @@ import {
 
 export default defineCheck({
   version: 2,
-  title: 'Every port of a Service leads to a port of its ready endpoints',
+  title: 'Every targetPort of a Service matches a port of its ready endpoints',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/',
@@ -25,18 +25,18 @@ export default defineCheck({
   reads: [EndpointSlice, Pod],
   messages: {
     unresolved: {
-      text: 'port {port} leads to {target}, and the EndpointSlices with ready endpoints serve {served}',
+      text: 'port {port} targets {target}, but the EndpointSlices with ready endpoints serve {served}',
       repair:
         'kubectl edit {object}  # correct targetPort. Without a selector, correct the name of port {port} instead',
     },
     undeclared: {
-      text: 'port {port} leads to {target}, which is not among the declared ports of {pods}: {declared}',
+      text: 'port {port} targets {target}, which is not among the declared ports of {pods}: {declared}',
       severity: 'medium',
       confidence: 'suspected',
       repair: 'kubectl edit {object}  # set targetPort of port {port} to {meant}, unless the Pods listen on {target}',
     },
     otherProgram: {
-      text: 'port {port} leads to {target} of {workload}, and also to {pods} of {other}, which {others} no port',
+      text: 'port {port} targets {target} of {workload}, but also routes to {pods} of {other}, which {others} no port',
       severity: 'medium',
       confidence: 'suspected',
       repair: 'kubectl edit {object}  # add a label to the selector that the Pods of {other} do not have',
@@ -84,7 +84,7 @@ export default defineCheck({
   },
 });
 
-/** Does a Ready Pod of another workload declare no port? It probably serves no requests, and gets a part of them. */
+/** Does a Ready Pod of another workload declare no port? It probably serves nothing, but gets a share of the traffic. */
 const isOtherProgram = (pod: Pod, workload: string): boolean =>
   declaredPorts(pod).length === 0 && isReady(pod) && workloadOf(pod) !== undefined && workloadOf(pod) !== workload;
 
