@@ -31,8 +31,7 @@ export default defineCheck({
     shortName: {
       text: 'has Pods that can resolve {name}, but not the short name kubernetes.default ({reason})',
       severity: 'medium',
-      repair:
-        'Set clusterDomain of the kubelet of Node {object.name} to the domain in the Corefile, then restart the kubelet.',
+      repair: 'Set clusterDomain on Node {object.name} to the domain in the Corefile, then restart its kubelet.',
     },
   },
   causedBy: {

@@ -10,6 +10,7 @@ export default defineContract(check, {
     'pass-restarted-hours-ago',
     'pass-restarted-before-a-shorter-window',
     'pass-waiting-for-its-image',
+    'pass-restarted-before-the-window',
   ],
   fail: {
     'fail-one-of-two': [
@@ -35,7 +36,7 @@ export default defineContract(check, {
       {
         on,
         message: 'crashes',
-        text: 'keeps crashing: container coredns has restarted 5 times, most recently at 2026-01-01T11:45:00Z with exit code 137',
+        text: 'keeps crashing: container coredns has restarted 4 times, most recently at 2026-01-01T11:31:00Z with exit code 137',
       },
     ],
     'fail-just-ended-again': [{ on, message: 'crashes' }],

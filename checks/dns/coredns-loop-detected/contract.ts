@@ -12,6 +12,7 @@ export default defineContract(check, {
     'pass-talk-of-loops',
     'pass-waiting-to-start',
     'pass-starts-slowly',
+    'pass-exited-while-ready',
   ],
   fail: {
     'fail-crash-looping': [
@@ -60,6 +61,7 @@ export default defineContract(check, {
     'inconclusive-just-started',
     'inconclusive-just-ready',
     'inconclusive-no-container',
+    'inconclusive-first-log-gone',
   ],
   settings: {
     'fail-other-labels': {

@@ -11,12 +11,7 @@ export default defineCheck({
   ignores: ['being-deleted'],
   reads: [Pod, Service],
   options: {
-    baseMb: {
-      description: 'Memory in MB that CoreDNS uses in an empty cluster',
-      type: 'integer',
-      minimum: 1,
-      default: 54,
-    },
+    baseMb: { description: 'MB that CoreDNS uses in an empty cluster', type: 'integer', minimum: 1, default: 54 },
     objectsPerMb: {
       description: 'Pods and Services per additional MB. With the autopath plugin, set 250',
       type: 'integer',
@@ -26,8 +21,7 @@ export default defineCheck({
     headroom: { description: 'Safety factor for the estimate', type: 'number', minimum: 1, default: 1.2 },
   },
   messages: {
-    undersized:
-      'container {container} has a memory limit of {limit}, but needs about {wanted} for {pods} and {services}',
+    undersized: 'container {container} has memory limit {limit}, but {pods} and {services} need about {wanted}',
   },
   repair: 'kubectl set resources {object} -c {container} --limits=memory={wanted}',
 

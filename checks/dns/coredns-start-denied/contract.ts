@@ -4,7 +4,7 @@ import check from './check.ts';
 const on = 'Pod kube-system/coredns-1';
 
 export default defineContract(check, {
-  pass: ['pass-ready', 'pass-other-crash', 'pass-program-missing', 'pass-image-missing'],
+  pass: ['pass-ready', 'pass-other-crash', 'pass-program-missing', 'pass-image-missing', 'pass-exited-normally'],
   fail: {
     'fail-capability-dropped': [
       {
@@ -23,6 +23,8 @@ export default defineContract(check, {
     ],
     'fail-port-denied': [{ on, message: 'denied' }],
     'fail-old-runtime': [{ on, message: 'denied' }],
+    'fail-first-exit': [{ on, message: 'deniedNoneReady' }],
+    'fail-last-state-lost': [{ on, message: 'deniedNoneReady' }],
   },
   notApplicable: ['na-other-pod', 'na-evicted', 'na-being-deleted'],
   inconclusive: ['inconclusive-log-gone', 'inconclusive-no-log', 'inconclusive-no-status'],

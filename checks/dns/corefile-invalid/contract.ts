@@ -14,6 +14,11 @@ export default defineContract(check, {
     'pass-openshift',
     'pass-hosts-with-fallthrough',
     'pass-plugins-for-other-names',
+    'pass-other-name',
+    'pass-other-namespace',
+    'pass-not-ready-without-restart',
+    'pass-own-server-block',
+    'pass-fallthrough-for-cluster-domain',
   ],
   fail: {
     'fail-reload-refused': [
@@ -51,14 +56,27 @@ export default defineContract(check, {
       },
     ],
     'fail-hosts-without-fallthrough': [{ on, message: 'hidesServices' }],
+    'fail-fallthrough-for-other-zone': [{ on, message: 'hidesServices' }],
+    'fail-template-without-match': [{ on, message: 'hidesServices' }],
+    'fail-log-without-times': [{ on, message: 'refused' }],
   },
-  notApplicable: ['na-alone', 'na-other-config-map', 'na-read-by-nobody', 'na-being-deleted'],
+  notApplicable: [
+    'na-alone',
+    'na-other-config-map',
+    'na-read-by-nobody',
+    'na-being-deleted',
+    'na-mounted-without-corefile',
+  ],
   inconclusive: [
     'inconclusive-changed-just-now',
     'inconclusive-never-reloads',
     'inconclusive-imports',
     'inconclusive-log-not-recorded',
+    'inconclusive-no-time-of-change',
   ],
+  settings: {
+    'pass-other-namespace': { dns: { namespace: 'dns', service: 'kube-dns', labels: { 'k8s-app': 'kube-dns' } } },
+  },
   healthyWithout: {
     'ConfigMap data.**': 'config/configmap-reference-broken reports a Corefile that does not exist',
     'ConfigMap data': 'config/configmap-reference-broken reports a Corefile that does not exist',

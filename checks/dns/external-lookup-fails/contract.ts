@@ -4,7 +4,7 @@ import check from './check.ts';
 const on = 'ConfigMap kube-system/coredns';
 
 export default defineContract(check, {
-  pass: ['pass-answered', 'pass-nxdomain', 'pass-own-pod'],
+  pass: ['pass-answered', 'pass-nxdomain', 'pass-own-pod', 'pass-second-name-resolves', 'pass-no-address'],
   fail: {
     'fail-upstream': [
       {
@@ -22,6 +22,10 @@ export default defineContract(check, {
       },
     ],
   },
-  notApplicable: ['na-no-config', 'na-other-config', 'na-cluster-dns-fails'],
+  notApplicable: ['na-no-config', 'na-other-config', 'na-cluster-dns-fails', 'na-no-names'],
   inconclusive: ['inconclusive-not-recorded'],
+  options: {
+    'na-no-names': { externalNames: [] },
+    'pass-second-name-resolves': { externalNames: ['kubernetes.io', 'intranet.example.com'] },
+  },
 });

@@ -42,8 +42,7 @@ export default defineCheck({
     // A node-local cache of cluster DNS has a link-local IP address.
     const isOfCluster = (server: string): boolean =>
       server.startsWith('169.254.') || dns?.spec?.clusterIPs?.includes(server) || server === dns?.spec?.clusterIP;
-    if (servers.length > 0 && (!dns || servers.some(isOfCluster)))
-      return skip('sets nameservers that may be cluster DNS');
+    if (servers.length > 0 && (!dns || servers.some(isOfCluster))) return skip('may use cluster DNS');
     if (containers.length === 0) return cannotTell('has no container');
     for (const container of [...initContainers, ...containers])
       for (const service of servicesIn(container, pod, { get })) {

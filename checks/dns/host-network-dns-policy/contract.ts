@@ -33,6 +33,7 @@ export default defineContract(check, {
     'na-policy-none-with-cluster-dns',
     'na-static-pod',
     'na-finished',
+    'na-service-without-cluster-ips',
   ],
   inconclusive: ['inconclusive-no-container'],
   healthyWithout: {

@@ -59,7 +59,7 @@ export default defineContract(check, {
       {
         on,
         message: 'otherServer',
-        evidence: ['clusterDNS: 10.96.0.10; clusterDomain: cluster.local', 'Pods on this Node that use cluster DNS: 1'],
+        evidence: ['clusterDNS: 10.96.0.10; clusterDomain: cluster.local', 'Pods on this Node that use cluster DNS: 2'],
       },
       { on: 'Node worker-2', message: 'otherServer' },
       {
@@ -70,6 +70,7 @@ export default defineContract(check, {
     ],
     'fail-other-node-unread': [{ on, message: 'otherServer' }],
     'fail-kubelet-dns-address-wrong': [{ on: 'Node kind-worker', message: 'otherServer' }],
+    'fail-address-with-port': [{ on, message: 'otherServer' }],
   },
   notApplicable: ['na-not-ready'],
   inconclusive: [

@@ -10,7 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'loopback',
-        text: 'gives Pods with dnsPolicy Default no reachable nameserver: resolv.conf has 127.0.0.53',
+        text: 'gives Pods with dnsPolicy Default no reachable nameserver: resolv.conf has 127.0.0.53, ::1',
       },
     ],
     'fail-no-server': [{ on, message: 'loopback' }],

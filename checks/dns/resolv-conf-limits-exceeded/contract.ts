@@ -4,7 +4,15 @@ import check from './check.ts';
 const on = 'Node worker-1';
 
 export default defineContract(check, {
-  pass: ['pass-no-event', 'pass-other-event', 'pass-long-ago', 'pass-earlier-pod', 'pass-finished-pod', 'pass-alone'],
+  pass: [
+    'pass-no-event',
+    'pass-other-event',
+    'pass-long-ago',
+    'pass-earlier-pod',
+    'pass-finished-pod',
+    'pass-alone',
+    'pass-pod-on-other-node',
+  ],
   fail: {
     'fail-many-servers': [
       {
@@ -21,6 +29,7 @@ export default defineContract(check, {
         text: 'has more search domains than a Pod can use (DNSConfigForming), so it only gets shop.svc.cluster.local svc.cluster.local cluster.local',
       },
     ],
+    'fail-event-without-times': [{ on, message: 'node' }],
   },
   notApplicable: ['na-being-deleted'],
   healthyWithout: {

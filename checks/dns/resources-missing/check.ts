@@ -17,15 +17,14 @@ export default defineCheck({
     if (service)
       return isDnsService(service, settings, { derive }) ? undefined : skip('is not the cluster DNS Service');
     const services = list(Service);
-    if (services.some(other => isDnsService(other, settings, { derive })))
-      return skip('has another name in this cluster');
+    if (services.some(other => isDnsService(other, settings, { derive }))) return skip('has another name here');
     const pods = clusterDns(settings, { list }).live();
     if (pods.length === 0) return skip('is not needed, because no cluster DNS Pod exists');
     const targetsDns = ({ metadata, spec }: Service): boolean =>
       metadata.namespace === settings.dns.namespace &&
       Object.keys(spec?.selector ?? {}).length > 0 &&
       pods.some(pod => matches({ matchLabels: spec?.selector ?? {} }, pod.metadata.labels));
-    if (services.some(targetsDns)) return skip('has another name in this cluster');
+    if (services.some(targetsDns)) return skip('has another name here');
     report('noService', { pods: `the ${plural(pods.length, 'Pod')}` }, { related: pods.map(toRef) });
   },
 });

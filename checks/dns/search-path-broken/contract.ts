@@ -20,5 +20,6 @@ export default defineContract(check, {
   healthyWithout: {
     'Pod spec.dnsPolicy': 'the default dnsPolicy has the search domains of the cluster',
     'Pod **.(env[])': 'a container that refers to no Service needs no search domain',
+    'Pod spec.(initContainers[])': 'a container that refers to no Service needs no search domain',
   },
 });

@@ -30,7 +30,7 @@ export default defineContract(check, {
       {
         on,
         message: 'udp',
-        text: 'does not route UDP port 53 to the DNS Pods: targetPort is 5353, but the Pods declare 53',
+        text: 'does not route UDP port 53 to the DNS Pods: targetPort is 9153, but the Pods declare 53',
       },
     ],
   },

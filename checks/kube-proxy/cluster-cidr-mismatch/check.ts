@@ -20,8 +20,7 @@ export default defineCheck({
 
   examine(configMap, { cannotTell, get, list, report, skip }) {
     const { metadata, data = {} } = configMap;
-    if (metadata.namespace !== own.namespace || metadata.name !== own.name)
-      return skip('is not the kube-proxy ConfigMap');
+    if (metadata.namespace !== own.namespace || metadata.name !== own.name) return skip('is another ConfigMap');
     const daemonSet = get(DaemonSet, own);
     if (!daemonSet || daemonSet.status?.desiredNumberScheduled === 0) return skip('no kube-proxy uses this ConfigMap');
     if (!Object.hasOwn(data, 'config.conf')) return skip('has no key config.conf');

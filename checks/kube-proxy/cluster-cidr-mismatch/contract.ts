@@ -15,7 +15,14 @@ export default defineContract(check, {
     ],
     'fail-second-family': [{ on, message: 'outside' }],
   },
-  notApplicable: ['na-no-cidr', 'na-other-mode', 'na-replaced', 'na-other-config-map'],
+  notApplicable: [
+    'na-no-cidr',
+    'na-other-mode',
+    'na-replaced',
+    'na-other-config-map',
+    'na-no-pod-desired',
+    'na-other-key',
+  ],
   inconclusive: ['inconclusive-not-yaml'],
   healthyWithout: {
     'ConfigMap (data.config.conf)': 'kube-proxy/config-invalid reports a missing configuration',

@@ -63,8 +63,7 @@ export default defineCheck({
     const references = keyedReferences(spec, 'ConfigMap');
     const configFile = flagValue(container, 'config');
     if (!configFile && references.length === 0) return skip('kube-proxy is configured by flags, without a ConfigMap');
-    if (configFile && open(configFile).state === 'elsewhere')
-      return skip('the configuration file of kube-proxy is not in a ConfigMap');
+    if (configFile && open(configFile).state === 'elsewhere') return skip('the file of --config is not in a ConfigMap');
     let faults = 0;
     const fault: typeof report = (...what) => {
       faults++;

@@ -4,7 +4,7 @@ import check from './check.ts';
 const on = 'DaemonSet kube-system/kube-proxy';
 
 export default defineContract(check, {
-  pass: ['pass-kubeadm', 'pass-one-not-ready', 'pass-unusual-and-ready', 'pass-shell'],
+  pass: ['pass-kubeadm', 'pass-one-not-ready', 'pass-unusual-and-ready', 'pass-shell', 'pass-entrypoint-of-image'],
   fail: {
     'fail-pod-network': [
       { on, message: 'podNetwork', text: 'does not set hostNetwork: true, so no Node gets rules for Services' },
@@ -37,9 +37,15 @@ export default defineContract(check, {
         text: 'runs kube-proxy without privileged: true or NET_ADMIN, and 3 Pods of 3 are not Ready',
       },
     ],
+    'fail-kubeconfig-outside': [{ on, message: 'fileOutside' }],
   },
   notApplicable: ['na-other-daemonset', 'na-suits-no-node', 'na-being-deleted'],
-  inconclusive: ['inconclusive-no-status'],
+  inconclusive: [
+    'inconclusive-no-status',
+    'inconclusive-no-number-ready',
+    'inconclusive-no-number-desired',
+    'inconclusive-no-container',
+  ],
   healthyWithout: {
     'DaemonSet spec.template.spec.containers[].(command[])': 'the image starts kube-proxy, which has defaults',
     'DaemonSet spec.template.spec.tolerations[].key': 'a toleration without a key covers every taint',

@@ -18,7 +18,12 @@ export default defineContract(check, {
     ],
   },
   notApplicable: ['na-no-name', 'na-other-pod', 'na-variable-not-defined'],
-  inconclusive: ['inconclusive-no-command-line', 'inconclusive-variable-masked'],
+  inconclusive: [
+    'inconclusive-no-command-line',
+    'inconclusive-variable-masked',
+    'inconclusive-not-scheduled',
+    'inconclusive-variable-from-config-map',
+  ],
   healthyWithout: {
     'Pod spec.(containers[].name)': 'the container name identifies a kube-proxy Pod',
     'Pod spec.containers[].command[]': 'without the flag, kube-proxy uses the hostname of its machine',

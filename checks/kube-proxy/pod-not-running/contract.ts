@@ -14,7 +14,7 @@ export default defineContract(check, {
         text: 'has no Ready kube-proxy: container kube-proxy is in CrashLoopBackOff after 7 restarts',
         evidence: [
           'DaemonSet kube-proxy: 2 desired, 1 current, 1 ready',
-          '(not seen: pods/log: pods/log kube-system/kube-proxy-1/kube-proxy was not recorded)',
+          'log of kube-proxy: 2026-01-01T11:58:00Z E0101 11:58:00.000000 1 run.go:72] "command failed" err="failed validate"',
         ],
       },
     ],
@@ -50,6 +50,9 @@ export default defineContract(check, {
     'fail-not-replaced-says-the-option': [{ on: daemonSet, message: 'absent' }],
     'fail-static-pod-not-ready': [{ on, message: 'notRunning' }],
     'fail-kube-proxy-mode-typo': [{ on: 'Node kind-worker2', message: 'notRunning' }],
+    'fail-not-ready-after-grace': [{ on, message: 'noneRunning' }],
+    'fail-dns-ready-and-not-replaced': [{ on: daemonSet, message: 'absent' }],
+    'fail-dns-proves-nothing': [{ on: daemonSet, message: 'absent' }],
   },
   notApplicable: [
     'na-cilium',
@@ -75,14 +78,19 @@ export default defineContract(check, {
     'inconclusive-one-node-alone',
     'inconclusive-not-ready-for-a-minute',
     'inconclusive-exporter-of-that-name',
+    'inconclusive-not-ready-on-excluded-node',
+    'inconclusive-odd-ready-status',
+    'inconclusive-static-pod-missing',
   ],
   options: {
     'fail-not-replaced-says-the-option': { replacement: 'no' },
     'na-replaced-says-the-option': { replacement: 'yes' },
+    'fail-dns-ready-and-not-replaced': { replacement: 'no' },
   },
   healthyWithout: {
     'Pod status.(containerStatuses[].lastState.terminated)': 'a Ready Pod without a recorded crash is healthy',
     'Node (status.conditions[].type)': 'node/heartbeat-lost reports a Node without a Ready condition',
-    'DaemonSet spec.template.spec.containers[].(args[])': 'kube-router replaces kube-proxy by default',
+    'DaemonSet spec.template.spec.(containers[].args[])': 'kube-router replaces kube-proxy by default',
+    'Pod spec.hostNetwork': 'a Ready DNS Pod without hostNetwork proves that Services work',
   },
 });

@@ -20,6 +20,8 @@ export default defineContract(check, {
         text: 'routes to Pod shop/web-1 at 10.244.1.7:8080, where no process listens (connection refused)',
       },
     ],
+    'fail-refused-from-one-node': [{ on, message: 'unreachable' }],
+    'fail-refused-and-silent': [{ on, message: 'unreachable' }],
   },
   notApplicable: ['na-external-name', 'na-limited', 'na-no-endpoint'],
   inconclusive: ['inconclusive-not-recorded'],

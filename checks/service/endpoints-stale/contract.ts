@@ -4,7 +4,13 @@ import check from './check.ts';
 const on = 'Service shop/cart';
 
 export default defineContract(check, {
-  pass: ['pass-equal', 'pass-unready-published', 'pass-being-deleted-pod', 'pass-pod-of-other-family'],
+  pass: [
+    'pass-equal',
+    'pass-unready-published',
+    'pass-being-deleted-pod',
+    'pass-pod-of-other-family',
+    'pass-unusual-endpoints',
+  ],
   fail: {
     'fail-pod-missing': [
       {

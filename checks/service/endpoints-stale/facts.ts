@@ -58,8 +58,7 @@ export function staleEndpoints(
     const pod = get(Pod, { namespace, name });
     const ready = pod && condition(pod, 'Ready');
     const isOther = uid !== undefined && pod?.metadata.uid !== undefined && uid !== pod.metadata.uid;
-    const hasAddress =
-      pod && addresses.some(address => address === pod.status?.podIP || addressesOf(pod).includes(address));
+    const hasAddress = pod && addresses.some(address => addressesOf(pod).includes(address));
     let why: string;
     if (!pod) why = 'does not exist';
     else if (isOther) why = 'was replaced by another Pod of this name';

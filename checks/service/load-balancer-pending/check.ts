@@ -28,8 +28,7 @@ export default defineCheck({
 
   examine({ spec, status }, { options, report, skip }) {
     if (spec?.type !== 'LoadBalancer') return skip('is not a LoadBalancer');
-    if (options.unmanagedClasses.includes(spec.loadBalancerClass ?? ''))
-      return skip('has a loadBalancerClass in unmanagedClasses');
+    if (options.unmanagedClasses.includes(spec.loadBalancerClass ?? '')) return skip('has an unmanaged class');
     if (spec.externalIPs?.length) return skip('sets externalIPs');
     if (status?.loadBalancer?.ingress?.some(({ hostname, ip }) => hostname || ip)) return;
     report('pending', {});

@@ -47,8 +47,7 @@ export default defineCheck({
     const { externalTrafficPolicy, internalTrafficPolicy, type } = service.spec ?? {};
     // A load balancer health-checks each Node, and leaves out the Nodes without a ready Pod.
     const isExternal = externalTrafficPolicy === 'Local' && type === 'NodePort';
-    if (!isExternal && internalTrafficPolicy !== 'Local')
-      return skip('has traffic policy Cluster, or is behind a load balancer');
+    if (!isExternal && internalTrafficPolicy !== 'Local') return skip('routes traffic to any Node');
     const slices = slicesOf(service, { list });
     const endpoints = slices.flatMap(readyEndpoints);
     if (endpoints.length === 0) return skip('has no ready Pod on any Node');

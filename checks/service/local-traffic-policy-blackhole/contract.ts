@@ -27,8 +27,8 @@ export default defineContract(check, {
       },
     ],
   },
-  notApplicable: ['na-cluster', 'na-load-balancer', 'na-no-ready-pod', 'na-being-deleted'],
-  inconclusive: ['inconclusive-endpoint-moved-just-now'],
+  notApplicable: ['na-cluster', 'na-load-balancer', 'na-no-ready-pod', 'na-being-deleted', 'na-service-alone'],
+  inconclusive: ['inconclusive-endpoint-moved-just-now', 'inconclusive-endpoint-without-node'],
   options: { 'fail-three-nodes-wanted': { minNodes: 3 } },
   healthyWithout: {
     'Service spec.externalTrafficPolicy': 'the default policy Cluster routes traffic to any Node',

@@ -32,7 +32,7 @@ export default defineCheck({
     unresolved:
       'port {port} has targetPort {name}, but none of its Pods declares a {protocol} port with this name; they declare {declared}',
     partly: {
-      text: 'port {port} has targetPort {name}, but a {protocol} port with this name is missing in {lacking} of its {pods}; they declare {declared}',
+      text: 'port {port} has targetPort {name}, but a {protocol} port with this name is missing in {lacking} of its {pods}; the affected Pods declare {declared}',
       severity: 'medium',
     },
     onlySidecar:

@@ -46,7 +46,7 @@ export default defineContract(check, {
       {
         on,
         message: 'partly',
-        text: 'port 80/TCP has targetPort http, but a TCP port with this name is missing in 1 of its 3 Pods; they declare web 8080/TCP',
+        text: 'port 80/TCP has targetPort http, but a TCP port with this name is missing in 1 of its 3 Pods; the affected Pods declare web 8080/TCP',
         evidence: ['Pod shop/cart-2 lacks the named port'],
       },
     ],

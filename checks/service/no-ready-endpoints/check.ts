@@ -69,8 +69,7 @@ export default defineCheck({
     const slices = slicesOf(service, { list });
     const ready = slices.filter(slice => readyEndpoints(slice).length > 0);
     const reachable = !ports?.length || ready.some(slice => slice.ports?.length);
-    if (ready.length > 0)
-      return reachable ? undefined : skip('has ready endpoints, but its EndpointSlices have no ports');
+    if (ready.length > 0) return reachable ? undefined : skip('has ready endpoints without any port');
     const pods = selectedPods(service, { list });
     const related = Object.keys(selector).length === 0 ? referrersOf(service, { list }) : undefined;
     if (related?.length === 0) return skip('has no selector, and nothing refers to it');

@@ -48,6 +48,7 @@ export default defineContract(check, {
     ],
     'fail-selector-typo': [{ on: 'Service selector-typo/cart', message: 'noEndpoint' }],
     'fail-readiness-path-gone': [{ on: 'Service readiness-path-gone/cart', message: 'noneReady' }],
+    'fail-rollout-without-pods': [{ on: 'Service shop/cart', message: 'noEndpoint' }],
   },
   notApplicable: [
     'na-external-name',
@@ -80,5 +81,6 @@ export default defineContract(check, {
     'ValidatingWebhookConfiguration webhooks.**': 'a webhook without a Service reference is called by URL',
     'MutatingWebhookConfiguration webhooks.**': 'a webhook without a Service reference is called by URL',
     'APIService spec.service.**': 'an APIService without a Service reference is served by the API server itself',
+    'Deployment spec.(template.metadata.labels.app)': 'the Service does not select a workload without the label',
   },
 });

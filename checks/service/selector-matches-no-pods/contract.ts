@@ -13,6 +13,11 @@ export default defineContract(check, {
     'pass-namesake-has-other-service',
     'pass-job-without-port',
     'pass-pod-not-ready',
+    'pass-namesake-at-zero',
+    'pass-one-related-workload',
+    'pass-jobs-without-traffic',
+    'pass-only-a-job',
+    'pass-headless-with-job',
   ],
   fail: {
     'fail-typo-in-selector': [

@@ -84,7 +84,7 @@ export default defineCheck({
   },
 });
 
-/** Does a Ready Pod of another workload declare no port? It probably serves nothing, but gets a share of the traffic. */
+/** Does a Ready Pod of another workload declare no port? It probably serves nothing, but gets some traffic. */
 const isOtherProgram = (pod: Pod, workload: string): boolean =>
   declaredPorts(pod).length === 0 && isReady(pod) && workloadOf(pod) !== undefined && workloadOf(pod) !== workload;
 
