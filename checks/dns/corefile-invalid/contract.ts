@@ -14,48 +14,74 @@ export default defineContract(check, {
     'pass-openshift',
     'pass-hosts-with-fallthrough',
     'pass-plugins-for-other-names',
+    'pass-other-name',
+    'pass-other-namespace',
+    'pass-not-ready-without-restart',
+    'pass-own-server-block',
+    'pass-fallthrough-for-cluster-domain',
   ],
   fail: {
     'fail-reload-refused': [
       {
         on,
         message: 'refused',
-        text: "is refused by CoreDNS: Corefile:10 - Error during parsing: Unknown directive 'cahce'",
+        text: "is rejected by CoreDNS: Corefile:10 - Error during parsing: Unknown directive 'cahce'",
       },
     ],
     'fail-one-brace-missing': [{ on, message: 'refused' }],
     'fail-option-of-plugin': [{ on, message: 'refused' }],
-    'fail-crashes': [{ on, message: 'refusedNoneReady' }],
+    'fail-crashes': [
+      {
+        on,
+        message: 'refusedNoneReady',
+        text: "is rejected by CoreDNS, and no cluster DNS Pod is Ready: /etc/coredns/Corefile:10 - Error during parsing: Unknown directive 'cahce'",
+      },
+    ],
     'fail-starts-again': [{ on, message: 'refusedNoneReady' }],
-    'fail-no-services': [{ on, message: 'noServices' }],
+    'fail-no-services': [
+      { on, message: 'noServices', text: 'does not use the kubernetes plugin, so cluster DNS resolves no Service' },
+    ],
     'fail-template-refuses-all': [
       {
         on,
         message: 'hidesServices',
-        text: 'lets the plugin template answer with an error for 2 Services, such as data/db',
+        text: 'makes the template plugin return a DNS error for 2 Services, such as data/db',
       },
     ],
     'fail-template-refuses-one': [
       {
         on,
         message: 'hidesServices',
-        text: 'lets the plugin template answer with an error for 1 Service, such as data/db',
+        text: 'makes the template plugin return a DNS error for 1 Service, such as data/db',
       },
     ],
     'fail-hosts-without-fallthrough': [{ on, message: 'hidesServices' }],
+    'fail-fallthrough-for-other-zone': [{ on, message: 'hidesServices' }],
+    'fail-template-without-match': [{ on, message: 'hidesServices' }],
+    'fail-log-without-times': [{ on, message: 'refused' }],
   },
-  notApplicable: ['na-alone', 'na-other-config-map', 'na-read-by-nobody', 'na-being-deleted'],
+  notApplicable: [
+    'na-alone',
+    'na-other-config-map',
+    'na-read-by-nobody',
+    'na-being-deleted',
+    'na-mounted-without-corefile',
+  ],
   inconclusive: [
     'inconclusive-changed-just-now',
     'inconclusive-never-reloads',
     'inconclusive-imports',
     'inconclusive-log-not-recorded',
+    'inconclusive-no-time-of-change',
   ],
+  settings: {
+    'pass-other-namespace': { dns: { namespace: 'dns', service: 'kube-dns', labels: { 'k8s-app': 'kube-dns' } } },
+  },
   healthyWithout: {
     'ConfigMap data.**': 'config/configmap-reference-broken reports a Corefile that does not exist',
     'ConfigMap data': 'config/configmap-reference-broken reports a Corefile that does not exist',
-    'Pod metadata.labels.**': 'a Pod without the label is none of cluster DNS',
-    'Pod metadata.labels': 'a Pod without the label is none of cluster DNS',
+    'Pod metadata.labels.**': 'a Pod without the label is not a cluster DNS Pod',
+    'Pod metadata.labels': 'a Pod without the label is not a cluster DNS Pod',
     'Pod spec.**': 'a Pod that does not mount the ConfigMap does not read its Corefile',
   },
 });

@@ -10,15 +10,22 @@ export default defineContract(check, {
       {
         on,
         message: 'outside',
-        text: 'sets clusterCIDR to 10.100.0.0/16, and 1 Pod is outside of it, such as shop/cart at 10.244.1.7',
+        text: 'sets clusterCIDR to 10.100.0.0/16, but 1 Pod is outside of this range, such as shop/cart at 10.244.1.7',
       },
     ],
     'fail-second-family': [{ on, message: 'outside' }],
   },
-  notApplicable: ['na-no-cidr', 'na-other-mode', 'na-replaced', 'na-other-config-map'],
+  notApplicable: [
+    'na-no-cidr',
+    'na-other-mode',
+    'na-replaced',
+    'na-other-config-map',
+    'na-no-pod-desired',
+    'na-other-key',
+  ],
   inconclusive: ['inconclusive-not-yaml'],
   healthyWithout: {
     'ConfigMap (data.config.conf)': 'kube-proxy/config-invalid reports a missing configuration',
-    'Pod (status.podIPs[].ip)': 'a Pod without an address calls nobody',
+    'Pod (status.podIPs[].ip)': 'a Pod without an IP address sends no traffic',
   },
 });

@@ -12,27 +12,37 @@ export default defineContract(check, {
         on,
         message: 'notRunning',
         text: 'has no Ready kube-proxy: container kube-proxy is in CrashLoopBackOff after 7 restarts',
+        evidence: [
+          'DaemonSet kube-proxy: 2 desired, 1 current, 1 ready',
+          'log of kube-proxy: 2026-01-01T11:58:00Z E0101 11:58:00.000000 1 run.go:72] "command failed" err="failed validate"',
+        ],
       },
     ],
     'fail-between-two-crashes': [
-      { on, message: 'notRunning', text: 'has no Ready kube-proxy: it crashes again and again' },
+      { on, message: 'notRunning', text: 'has no Ready kube-proxy: the Pod keeps crashing' },
     ],
     'fail-none-ready': [
       { on, message: 'noneRunning' },
       {
         on: 'Node worker-2',
         message: 'noneRunning',
-        text: 'has no Ready kube-proxy, and no other Node has: container kube-proxy is in CrashLoopBackOff after 7 restarts',
+        text: 'has no Ready kube-proxy, and neither has any other Node: container kube-proxy is in CrashLoopBackOff after 7 restarts',
       },
     ],
     'fail-left-out-by-its-node-selector': [
       {
         on: 'Node worker-2',
         message: 'notRunning',
-        text: 'has no Ready kube-proxy: its DaemonSet leaves it out',
+        text: 'has no Ready kube-proxy: the DaemonSet excludes this Node',
       },
     ],
-    'fail-daemon-set-missing': [{ on: daemonSet, message: 'absent' }],
+    'fail-daemon-set-missing': [
+      {
+        on: daemonSet,
+        message: 'absent',
+        text: 'does not exist, and neither static kube-proxy Pods nor a known kube-proxy replacement were found',
+      },
+    ],
     'fail-deleted-and-rules-still-work': [{ on: daemonSet, message: 'absent' }],
     'fail-cilium-beside-kube-proxy': [{ on: daemonSet, message: 'absent' }],
     'fail-calico-without-ebpf': [{ on: daemonSet, message: 'absent' }],
@@ -40,6 +50,9 @@ export default defineContract(check, {
     'fail-not-replaced-says-the-option': [{ on: daemonSet, message: 'absent' }],
     'fail-static-pod-not-ready': [{ on, message: 'notRunning' }],
     'fail-kube-proxy-mode-typo': [{ on: 'Node kind-worker2', message: 'notRunning' }],
+    'fail-not-ready-after-grace': [{ on, message: 'noneRunning' }],
+    'fail-dns-ready-and-not-replaced': [{ on: daemonSet, message: 'absent' }],
+    'fail-dns-proves-nothing': [{ on: daemonSet, message: 'absent' }],
   },
   notApplicable: [
     'na-cilium',
@@ -65,14 +78,19 @@ export default defineContract(check, {
     'inconclusive-one-node-alone',
     'inconclusive-not-ready-for-a-minute',
     'inconclusive-exporter-of-that-name',
+    'inconclusive-not-ready-on-excluded-node',
+    'inconclusive-odd-ready-status',
+    'inconclusive-static-pod-missing',
   ],
   options: {
     'fail-not-replaced-says-the-option': { replacement: 'no' },
     'na-replaced-says-the-option': { replacement: 'yes' },
+    'fail-dns-ready-and-not-replaced': { replacement: 'no' },
   },
   healthyWithout: {
-    'Pod status.(containerStatuses[].lastState.terminated)': 'a Pod that is Ready and of which no crash is known runs',
+    'Pod status.(containerStatuses[].lastState.terminated)': 'a Ready Pod without a recorded crash is healthy',
     'Node (status.conditions[].type)': 'node/heartbeat-lost reports a Node without a Ready condition',
-    'DaemonSet spec.template.spec.containers[].(args[])': 'kube-router serves Services unless it is told not to',
+    'DaemonSet spec.template.spec.(containers[].args[])': 'kube-router replaces kube-proxy by default',
+    'Pod spec.hostNetwork': 'a Ready DNS Pod without hostNetwork proves that Services work',
   },
 });

@@ -5,7 +5,17 @@ const on = 'Service shop/cart';
 
 export default defineContract(check, {
   pass: ['pass-ip', 'pass-host-name'],
-  fail: { 'fail-no-address': [{ on, message: 'pending', text: 'has no external address yet' }] },
+  fail: {
+    'fail-no-address': [
+      {
+        on,
+        message: 'pending',
+        text: 'has no load balancer address: EXTERNAL-IP is <pending>',
+        evidence: ['2026-01-01T11:58:00Z SyncLoadBalancerFailed: Error syncing load balancer: quota exceeded'],
+      },
+    ],
+    'fail-ingress-without-address': [{ on, message: 'pending' }],
+  },
   notApplicable: ['na-cluster-ip', 'na-own-addresses', 'na-class-of-nobody', 'na-being-deleted'],
   inconclusive: ['inconclusive-created-just-now'],
   options: { 'na-class-of-nobody': { unmanagedClasses: ['example.com/later'] } },
