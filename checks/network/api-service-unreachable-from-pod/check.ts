@@ -6,7 +6,7 @@ const api = { namespace: 'default', name: 'kubernetes' } as const;
 
 export default defineCheck({
   version: 1,
-  title: 'Every Pod reaches the API through the Service kubernetes',
+  title: 'Every Pod can reach the API server through the Service kubernetes',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/tasks/run-application/access-api-from-pod/',
@@ -16,12 +16,12 @@ export default defineCheck({
   enriches: [Pod],
   messages: {
     serviceFails: {
-      text: 'has Pods that cannot reach the API at {service} ({result}), although {endpoint} answers',
+      text: 'has Pods that cannot reach the API server at ClusterIP {service} ({result}), although {endpoint} responds',
       repair:
-        'kubectl get pods -n kube-system -l k8s-app=kube-proxy --field-selector spec.nodeName={object.name}  # restart it',
+        'kubectl get pods -n kube-system -l k8s-app=kube-proxy --field-selector spec.nodeName={object.name}  # restart this Pod',
     },
     nothingAnswers: {
-      text: 'has Pods that reach the API neither at {service} ({result}) nor at {endpoint}',
+      text: 'has Pods that cannot reach the API server at ClusterIP {service} ({result}) or at {endpoint}',
       repair: 'Allow TCP connections from the Pods of Node {object.name} to {endpoint}, in firewalls and routes.',
     },
   },
@@ -35,8 +35,7 @@ export default defineCheck({
   },
 
   examine(node, { cannotTell, get, list, read, report, skip }) {
-    const place = placeOn(node, { cannotTell, read, skip });
-    if (!place) return;
+    if (!placeOn(node, { cannotTell, read, skip })) return;
     const service = get(Service, api);
     const { clusterIP = '', ports = [] } = service?.spec ?? {};
     const port = ports[0]?.port ?? 443;

@@ -14,17 +14,17 @@ import {
 } from 'kubefault/sdk';
 import {
   addsToNetwork,
-  hasNoAgent,
   hasPodNetwork,
   linesOfAgents,
   podOnNode,
   setsWithReadyPod,
   traceOfAgent,
+  whyNoAgent,
 } from './facts.ts';
 
 export default defineCheck({
   version: 2,
-  title: 'Every Node has a Ready Pod of its network agent',
+  title: 'Every Node has a Ready Pod of its CNI agent',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/cluster-administration/addons/#networking-and-network-policy',
@@ -34,26 +34,26 @@ export default defineCheck({
   grace: '3m',
   options: {
     agents: {
-      description: 'Names of DaemonSets that set up the Pod network; others are known by what they mount',
+      description: 'Names of the DaemonSets of CNI agents. Other CNI agents are recognized by their hostPath volumes',
       type: 'array',
       items: { type: 'string' },
       default: knownNetworkAgents,
     },
   },
   messages: {
-    notReady: 'has no Ready Pod of its network agent {agent}: {problem}',
+    notReady: 'has no Ready Pod of its CNI agent {agent}: {problem}',
     noneReady: {
       escalates: 'notReady',
-      text: 'has no Ready Pod of its network agent {agent}, as no other Node has: {problem}',
+      text: 'has no Ready Pod of its CNI agent {agent}, and neither has any other Node: {problem}',
       severity: 'critical',
     },
     notCovered: {
-      text: 'is left out by every network agent: {agents}',
+      text: 'is not covered by any CNI agent: {agents}',
       confidence: 'suspected',
-      repair: 'Let the node selector, the affinity and the tolerations of a network agent allow the Node.',
+      repair: 'Change the nodeSelector, node affinity or tolerations of a CNI agent to include the Node.',
     },
   },
-  repair: 'Repair what the events name. If the Pod hangs, delete it: its DaemonSet creates another.',
+  repair: 'Repair the error that the events report. If the Pod hangs, delete the Pod: its DaemonSet creates a new Pod.',
   causedBy: {
     'node/heartbeat-lost': 'same-node',
     'node/internal-ip-conflict': 'same-node',
@@ -67,24 +67,23 @@ export default defineCheck({
   },
 
   examine(node, { cannotTell, derive, list, options, report, skip }) {
-    const none = hasNoAgent(node);
-    if (none) return skip(none);
+    const exemption = whyNoAgent(node);
+    if (exemption) return skip(exemption);
     const agents = list(DaemonSet).filter(set => !isBeingDeleted(set) && isNetworkAgent(set, options.agents));
-    const mine = agents.filter(set => daemonSetSuits(set, node));
-    const isCovered = mine.some(set => !addsToNetwork(set));
-    const others = agents.filter(set => !addsToNetwork(set));
-    if (!isCovered && others.some(({ metadata }) => options.agents.includes(metadata.name)))
-      return report('notCovered', { agents: others.map(nameOf).join(', ') }, { since: leftOutSince(node, others) });
+    const onNode = agents.filter(set => daemonSetSuits(set, node));
+    const isCovered = onNode.some(set => !addsToNetwork(set));
+    const primary = agents.filter(set => !addsToNetwork(set));
+    if (!isCovered && primary.some(({ metadata }) => options.agents.includes(metadata.name)))
+      return report('notCovered', { agents: primary.map(nameOf).join(', ') }, { since: excludedSince(node, primary) });
     const trace = isCovered ? undefined : traceOfAgent(node, options.agents, { derive, list });
-    if (trace) return cannotTell(`no network agent is there, and ${trace}`);
-    if (mine.length === 0) {
+    if (trace) return cannotTell(`has no CNI agent, but ${trace}`);
+    if (onNode.length === 0) {
       const { status, lastTransitionTime: since } = condition(node, 'Ready') ?? {};
-      if (status === 'True' && derive(hasPodNetwork)) return skip('Pods have addresses without any network agent');
-      const reason =
-        'no network agent is known, and the Node is not Ready or no Pod shows that its network is built in';
+      if (status === 'True' && derive(hasPodNetwork)) return skip('Pods have IP addresses without a CNI agent');
+      const reason = 'has no known CNI agent, and is NotReady or no Pod shows a built-in Pod network';
       return cannotTell(reason, since ? { since, grace: '3m' } : undefined);
     }
-    for (const set of mine) {
+    for (const set of onNode) {
       const { isReady, problem, since, related } = podOnNode(set, node, { list });
       if (isReady) continue;
       const key = formatRef(toRef(set));
@@ -98,8 +97,8 @@ export default defineCheck({
 
 const nameOf = ({ metadata: { namespace, name } }: DaemonSet): string => `${namespace}/${name}`;
 
-/** The last change to the Node's labels and taints and to the DaemonSets. The Node has been left out since then. */
-const leftOutSince = ({ metadata }: Node, agents: readonly DaemonSet[]): string | undefined =>
+/** The last change to the Node's labels and taints and to the DaemonSets. The Node has been excluded since then. */
+const excludedSince = ({ metadata }: Node, agents: readonly DaemonSet[]): string | undefined =>
   later(
     lastWritten(metadata, 'metadata'),
     lastWritten(metadata, 'spec'),

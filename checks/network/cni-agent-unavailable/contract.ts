@@ -17,7 +17,11 @@ export default defineContract(check, {
       {
         on,
         message: 'notReady',
-        text: 'has no Ready Pod of its network agent kube-system/calico-node: calico-node-x1 is Running and not Ready',
+        text: 'has no Ready Pod of its CNI agent kube-system/calico-node: calico-node-x1 is Running and not Ready',
+        evidence: [
+          'Pod kube-system/calico-node-x1 is Running, Ready False',
+          '2026-01-01T11:59:00Z Unhealthy: Readiness probe failed: BIRD is not ready',
+        ],
       },
     ],
     'fail-openshift-sdn': [{ on, message: 'notReady' }],
@@ -25,35 +29,37 @@ export default defineContract(check, {
       {
         on,
         message: 'notReady',
-        text: 'has no Ready Pod of its network agent kube-system/calico-node: container calico-node of calico-node-x1 waits: CrashLoopBackOff',
+        text: 'has no Ready Pod of its CNI agent kube-system/calico-node: container calico-node of calico-node-x1 is waiting: CrashLoopBackOff',
       },
     ],
     'fail-no-node': [
-      { on, message: 'noneReady' },
+      {
+        on,
+        message: 'noneReady',
+        text: 'has no Ready Pod of its CNI agent kube-system/calico-node, and neither has any other Node: calico-node-x1 is Running and not Ready',
+      },
       { on: 'Node worker-2', message: 'noneReady' },
     ],
     'fail-stuck-in-deletion': [
       {
         on,
         message: 'notReady',
-        text: 'has no Ready Pod of its network agent kube-system/calico-node: calico-node-x1 is being deleted',
+        text: 'has no Ready Pod of its CNI agent kube-system/calico-node: calico-node-x1 is Terminating',
       },
     ],
     'fail-second-agent': [
       {
         on,
         message: 'notReady',
-        text: 'has no Ready Pod of its network agent kube-system/multus: multus-x1 is Running and not Ready',
+        text: 'has no Ready Pod of its CNI agent kube-system/multus: multus-x1 is Running and not Ready',
       },
     ],
     'fail-cordoned-node': [{ on, message: 'notReady' }],
     'fail-own-name': [{ on, message: 'notReady' }],
     'fail-only-a-plugin-added': [
-      { on, message: 'notCovered', text: 'is left out by every network agent: kube-system/kindnet' },
+      { on, message: 'notCovered', text: 'is not covered by any CNI agent: kube-system/kindnet' },
     ],
-    'fail-not-covered': [
-      { on, message: 'notCovered', text: 'is left out by every network agent: kube-system/kindnet' },
-    ],
+    'fail-not-covered': [{ on, message: 'notCovered', text: 'is not covered by any CNI agent: kube-system/kindnet' }],
   },
   notApplicable: [
     'na-windows',
@@ -78,13 +84,16 @@ export default defineContract(check, {
     'inconclusive-own-name-missing',
     'inconclusive-host-network-alone',
     'inconclusive-node-not-ready',
+    'inconclusive-calico-deleted',
+    'inconclusive-ovn-deleted',
+    'inconclusive-flannel-was-there',
   ],
   options: {
     'fail-own-name': { agents: ['our-network'] },
     'inconclusive-own-name-missing': { agents: ['our-network'] },
   },
   healthyWithout: {
-    'Pod metadata.deletionTimestamp': 'a Ready Pod that stays is what is wanted',
-    'DaemonSet spec.template.**': 'what mounts no directory of the network, and has no known name, is no agent',
+    'Pod metadata.deletionTimestamp': 'a Ready Pod that is not Terminating is healthy',
+    'DaemonSet spec.template.**': 'a DaemonSet without a known name or a CNI directory is not a CNI agent',
   },
 });

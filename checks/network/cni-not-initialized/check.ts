@@ -16,7 +16,7 @@ const noNetwork =
 
 export default defineCheck({
   version: 2,
-  title: 'Every Node has a Pod network',
+  title: 'No Node is NotReady because its CNI plugin is not initialized',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/extend-kubernetes/compute-storage-net/network-plugins/',
@@ -26,23 +26,22 @@ export default defineCheck({
   grace: '3m',
   since: { condition: 'Ready' },
   messages: {
-    notInitialized: 'is not Ready, because its container runtime has no Pod network: {message}',
+    notInitialized: 'is NotReady, because its CNI plugin is not initialized: {message}',
     noNodeReady: {
       escalates: 'notInitialized',
-      text: 'is not Ready, because its container runtime has no Pod network, and no other Node is Ready: {message}',
+      text: 'is NotReady, because its CNI plugin is not initialized, and no other Node is Ready: {message}',
       severity: 'critical',
     },
   },
-  repair:
-    'kubectl apply -f FILE  # the manifest of your network add-on; if it is installed, restart its Pod on the Node',
+  repair: 'kubectl apply -f FILE  # the manifest of your CNI plugin. If already installed, restart its Pod on the Node',
   causedBy: { 'network/cni-agent-unavailable': 'same-node', 'node/kubelet-config-invalid': 'same-node' },
 
   examine(node, { cannotTell, list, report, skip }) {
     const ready = condition(node, 'Ready');
-    if (!ready || ready.status === 'Unknown') return skip('has stopped reporting, or never did');
+    if (!ready || ready.status === 'Unknown') return skip('its kubelet does not report a status');
     if (ready.status === 'True') return;
     if (ready.status !== 'False') return cannotTell('its Ready condition is neither True, False nor Unknown');
-    if (!ready.message) return cannotTell('is not Ready and does not say why');
+    if (!ready.message) return cannotTell('is NotReady without a message');
     if (!noNetwork.test(ready.message)) return;
     const hasHealthyPeer = (): boolean => list(Node).some(isReady);
     report('notInitialized', { message: excerpt(ready.message, 200) }, { hasHealthyPeer });
@@ -50,13 +49,11 @@ export default defineCheck({
 
   *evidence(node, { list }) {
     const agents = list(DaemonSet).filter(set => isNetworkAgent(set));
-    if (agents.length === 0) yield 'no DaemonSet of a network add-on is installed';
+    if (agents.length === 0) yield 'no DaemonSet of a CNI agent is installed';
     for (const agent of agents) {
-      const { namespace = '', name } = agent.metadata;
+      const { namespace = '' } = agent.metadata;
       const pods = list(Pod, { namespace, owner: toRef(agent), node: node.metadata.name });
-      yield* pods.length > 0
-        ? pods.map(formatReadiness)
-        : [`${formatRef({ kind: 'DaemonSet', namespace, name })} has no Pod there`];
+      yield* pods.length > 0 ? pods.map(formatReadiness) : [`${formatRef(toRef(agent))} has no Pod on the Node`];
     }
   },
 });

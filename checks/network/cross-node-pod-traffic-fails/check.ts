@@ -4,25 +4,25 @@ import { defineCheck, joinSome, placeOn, prefetch } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every Pod reaches the Pods of other Nodes',
+  title: 'Every Pod can reach the Pods on other Nodes',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/cluster-administration/networking/',
   subject: Node,
   documents: [ProbeConnection, ProbePlaces],
   messages: {
-    unreachable: 'has Pods that exchange no traffic with the Pods of {nodes} ({result})',
+    unreachable: 'has Pods that cannot exchange traffic with Pods on {nodes} ({result})',
     everyNode: {
-      text: 'has Pods that exchange no traffic with the Pods of any other Node that was tested ({result})',
+      text: 'has Pods that cannot exchange traffic with Pods on any other tested Node ({result})',
       severity: 'critical',
     },
     stalled: {
-      text: 'has Pods that connect to the Pods of {nodes}, but large packets are lost',
-      repair: 'Lower the MTU of the pod network below that of the Nodes, by the bytes that encapsulation adds.',
+      text: 'has Pods that connect to Pods on {nodes}, but large packets are dropped',
+      repair: 'Lower the MTU of the Pod network to the MTU of the Nodes minus the encapsulation overhead.',
     },
   },
   repair:
-    'Allow the traffic of the pod network between the Nodes: UDP 8472 or 4789 for VXLAN, TCP 179 for BGP, IP protocol 4 for IPIP.',
+    'Allow Pod traffic between the Nodes in the firewall: UDP 8472 or 4789 for VXLAN, TCP 179 for BGP, IP protocol 4 for IPIP.',
   causedBy: {
     'network/cni-agent-unavailable': 'same-node',
     'node/internal-ip-conflict': 'same-node',

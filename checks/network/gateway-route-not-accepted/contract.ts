@@ -10,22 +10,38 @@ export default defineContract(check, {
       {
         on,
         message: 'rejected',
-        text: 'is not accepted by Gateway shop/web: NoMatchingListenerHostname: no listener has the host shop.example',
+        text: 'is not Accepted by Gateway shop/web: NoMatchingListenerHostname: no listener has the host shop.example',
       },
     ],
-    'fail-backend-not-found': [{ on, message: 'unresolved' }],
-    'fail-no-gateway': [{ on, message: 'noGateway' }],
+    'fail-backend-not-found': [
+      {
+        on,
+        message: 'unresolved',
+        text: 'is Accepted by Gateway shop/web, but ResolvedRefs is False: BackendNotFound',
+      },
+    ],
+    'fail-no-gateway': [{ on, message: 'noGateway', text: 'refers to Gateway shop/web, which does not exist' }],
     'fail-gateway-deleted': [{ on, message: 'noGateway' }],
-    'fail-no-answer': [{ on: 'GRPCRoute shop/cart', message: 'noAnswer' }],
+    'fail-no-answer': [
+      {
+        on: 'GRPCRoute shop/cart',
+        message: 'noAnswer',
+        text: 'refers to Gateway shop/web, but no controller has reported a status',
+      },
+    ],
     'fail-second-gateway': [{ on, message: 'rejected' }],
+    'fail-other-listeners': [
+      { on, message: 'noAnswer' },
+      { on, message: 'noAnswer' },
+    ],
   },
   notApplicable: ['na-no-parent', 'na-being-deleted'],
-  inconclusive: ['inconclusive-new', 'inconclusive-not-observed'],
+  inconclusive: ['inconclusive-new', 'inconclusive-not-observed', 'inconclusive-pending'],
   healthyWithout: {
-    '* spec.(parentRefs[])': 'a route that belongs to no Gateway serves nothing on purpose',
+    '* spec.(parentRefs[])': 'a route without parentRefs serves nothing on purpose',
     'HTTPRoute spec.parentRefs[].namespace': 'the Gateway is then in the namespace of the route',
     'HTTPRoute status.parents[].(conditions[].observedGeneration)': 'the condition is then about an earlier spec',
     'HTTPRoute status.parents[].conditions[].(type)': 'a controller may leave out ResolvedRefs',
-    'HTTPRoute status.parents[].conditions[].(status)': 'only False says that something is missing',
+    'HTTPRoute status.parents[].conditions[].(status)': 'only False reports a broken reference',
   },
 });

@@ -20,15 +20,15 @@ type RouteCondition = Wire<{
   lastTransitionTime: string;
 }>;
 
-interface RouteMembers {
+interface RouteFields {
   readonly spec?: { readonly parentRefs?: readonly ParentRef[] };
   readonly status?: {
     readonly parents?: readonly { readonly parentRef?: ParentRef; readonly conditions?: readonly RouteCondition[] }[];
   };
 }
 
-export type HTTPRoute = KubeObject<'HTTPRoute', RouteMembers>;
-export type GRPCRoute = KubeObject<'GRPCRoute', RouteMembers>;
+export type HTTPRoute = KubeObject<'HTTPRoute', RouteFields>;
+export type GRPCRoute = KubeObject<'GRPCRoute', RouteFields>;
 
 /** https://gateway-api.sigs.k8s.io/reference/spec/ */
 export const HTTPRoute = defineResource<HTTPRoute>()({
@@ -54,7 +54,7 @@ export const Gateway = defineResource<KubeObject<'Gateway', {}>>()({
   custom: true,
 });
 
-/** Something that a route is attached to, with the answers of its controllers. */
+/** An object that a route is attached to, with the status from its controllers. */
 interface Parent {
   /** `Gateway` or `Service`. */
   readonly kind: string;
@@ -63,10 +63,10 @@ interface Parent {
   /** Equal for equal references. */
   readonly key: string;
   /** The conditions that each controller has written. */
-  readonly answers: readonly (readonly RouteCondition[])[];
+  readonly reports: readonly (readonly RouteCondition[])[];
 }
 
-/** The parents in the spec of a route. A missing member of a reference has a default. */
+/** The parents in the spec of a route. A missing field of a reference has a default. */
 export function parentsOf({ metadata, spec, status }: HTTPRoute | GRPCRoute): readonly Parent[] {
   const keyOf = (ref: ParentRef = {}): string => {
     const { kind = 'Gateway', namespace = metadata.namespace, name, sectionName = '', port = '' } = ref;
@@ -77,7 +77,7 @@ export function parentsOf({ metadata, spec, status }: HTTPRoute | GRPCRoute): re
     namespace: ref.namespace ?? metadata.namespace ?? '',
     name: ref.name ?? '',
     key: keyOf(ref),
-    answers: (status?.parents ?? [])
+    reports: (status?.parents ?? [])
       .filter(({ parentRef }) => keyOf(parentRef) === keyOf(ref))
       .map(({ conditions = [] }) => conditions),
   }));

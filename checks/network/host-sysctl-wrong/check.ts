@@ -19,7 +19,7 @@ export default defineCheck({
       repair: 'echo net.ipv4.ip_forward=1 > /etc/sysctl.d/k8s.conf && sysctl --system  # on Node {object.name}',
     },
     bridge: {
-      text: 'does not show the packets of bridges to iptables: net.bridge.bridge-nf-call-iptables is {value}',
+      text: 'does not pass bridged traffic to iptables: net.bridge.bridge-nf-call-iptables is {value}',
       severity: 'medium',
       repair:
         'modprobe br_netfilter && echo net.bridge.bridge-nf-call-iptables=1 > /etc/sysctl.d/bridge.conf && sysctl --system  # on Node {object.name}',
@@ -30,9 +30,9 @@ export default defineCheck({
     const settings = settingsOfMachine(node, { cannotTell, derive, read, skip });
     if (!settings) return;
     const { bridgeFilter = 'not loaded', forwarding } = settings;
-    if (forwarding === undefined) return cannotTell('its machine does not show net.ipv4.ip_forward');
+    if (forwarding === undefined) return cannotTell('its host does not report net.ipv4.ip_forward');
     if (forwarding !== '1') report('forwarding', { value: forwarding });
-    // Only some networks connect Pods with a Linux bridge.
+    // Only some CNI plugins connect Pods with a Linux bridge.
     const hasBridge = list(DaemonSet).some(({ metadata }) => metadata.name.includes('flannel'));
     if (hasBridge && bridgeFilter !== '1') report('bridge', { value: bridgeFilter });
   },

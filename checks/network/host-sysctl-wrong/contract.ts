@@ -6,10 +6,16 @@ const on = 'Node cp-1';
 export default defineContract(check, {
   pass: ['pass-forwards', 'pass-with-bridge'],
   fail: {
-    'fail-not-forwarding': [{ on, message: 'forwarding' }],
-    'fail-bridge': [{ on, message: 'bridge' }],
+    'fail-not-forwarding': [{ on, message: 'forwarding', text: 'does not forward packets: net.ipv4.ip_forward is 0' }],
+    'fail-bridge': [
+      {
+        on,
+        message: 'bridge',
+        text: 'does not pass bridged traffic to iptables: net.bridge.bridge-nf-call-iptables is 0',
+      },
+    ],
     'fail-no-module': [{ on, message: 'bridge' }],
   },
-  notApplicable: ['na-no-machine', 'na-not-allowed'],
+  notApplicable: ['na-no-machine', 'na-not-allowed', 'na-being-deleted'],
   inconclusive: ['inconclusive-no-machine', 'inconclusive-not-recorded', 'inconclusive-no-value'],
 });

@@ -3,7 +3,7 @@ import { defineCheck, groupBy } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every Service and port that an Ingress names exists',
+  title: 'Every Service and port that an Ingress refers to exists',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/services-networking/ingress/#the-ingress-resource',
@@ -15,25 +15,25 @@ export default defineCheck({
   since: { written: 'spec' },
   messages: {
     noService: {
-      text: 'leads {places} to Service {service}, which does not exist',
+      text: 'routes {places} to Service {service}, which does not exist',
       repair:
         'kubectl get services -n {object.namespace}  # create {service}, or correct its name: kubectl edit {object}',
     },
     noPort: {
-      text: 'leads {places} to port {port} of Service {service}, which has {ports}',
-      repair: 'kubectl edit {object}  # name a port that Service {service} has',
+      text: 'routes {places} to port {port} of Service {service}, which has {ports}',
+      repair: 'kubectl edit {object}  # use a port of Service {service}',
     },
     targetPort: {
-      text: 'leads {places} to port {port}, which is a port of the Pods, not of Service {service}; many controllers refuse that',
+      text: 'routes {places} to port {port}, which is a targetPort of Service {service}; many ingress controllers reject that',
       severity: 'medium',
-      repair: 'kubectl edit {object}  # name a port that Service {service} has',
+      repair: 'kubectl edit {object}  # use a port of Service {service}',
     },
   },
 
   examine(ingress, { get, report, skip }) {
     const { namespace } = ingress.metadata;
     const backends = backendsOf(ingress);
-    if (backends.length === 0) return skip('leads to no Service');
+    if (backends.length === 0) return skip('has no Service as a backend');
     for (const [key, same] of groupBy(backends, ({ service, port }) => `${service}:${port}`)) {
       const [{ service: name, port } = { service: '', port: '' }] = same;
       const places = same.length > 1 ? `${same[0]?.place} and ${same.length - 1} more` : `${same[0]?.place}`;
@@ -43,7 +43,7 @@ export default defineCheck({
         report('noService', { places, service: name }, at);
         continue;
       }
-      // The controller asks cluster DNS for an ExternalName, and takes any port.
+      // The ingress controller resolves an ExternalName in cluster DNS, and accepts any port.
       if (service.spec?.type === 'ExternalName') continue;
       const ports = service.spec?.ports ?? [];
       if (ports.some(found => found.name === port || String(found.port) === port)) continue;
@@ -58,7 +58,7 @@ export default defineCheck({
 });
 
 interface Backend {
-  /** Where requests come from: `shop.example/cart`, or `other requests`. */
+  /** The host and path of the requests: `shop.example/cart`, or `other requests`. */
   readonly place: string;
   readonly service: string;
   /** The name or the number of the port. */

@@ -3,7 +3,7 @@ import { defineCheck } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every Ingress has an address, or a class that exists',
+  title: 'Every Ingress has an address, or an IngressClass that exists',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/services-networking/ingress/#ingress-class',
@@ -14,25 +14,24 @@ export default defineCheck({
   since: { written: 'spec' },
   options: {
     requireAddress: {
-      description: 'Report each Ingress without an address. Some controllers never give one',
+      description: 'Report each Ingress without an address. Some ingress controllers never assign an address',
       type: 'boolean',
       default: false,
     },
   },
   messages: {
-    classMissing:
-      'names IngressClass {class}, which does not exist, and no controller has given the Ingress an address',
+    classMissing: 'has no address, and its IngressClass {class} does not exist',
     // Some controllers also serve an Ingress without a class.
     noClass: {
-      text: 'names no IngressClass, there is no default, and no controller has given the Ingress an address',
+      text: 'has no address and no ingressClassName, and no default IngressClass exists',
       confidence: 'suspected',
     },
     noAddress: {
-      text: 'has not got an address from the controller of its class {class}',
-      repair: 'kubectl describe {object}  # its events, or the log of the controller, say why',
+      text: 'has no address from the controller of its IngressClass {class}',
+      repair: 'kubectl describe {object}  # the events or the log of the ingress controller show why',
     },
   },
-  repair: 'kubectl get ingressclasses  # name one of these under ingressClassName: kubectl edit {object}',
+  repair: 'kubectl get ingressclasses  # set ingressClassName to a listed class: kubectl edit {object}',
 
   examine({ metadata, spec, status }, { get, list, options, report }) {
     if ((status?.loadBalancer?.ingress ?? []).length > 0) return;

@@ -10,13 +10,21 @@ export default defineContract(check, {
       {
         on,
         message: 'classMissing',
-        text: 'names IngressClass ngnix, which does not exist, and no controller has given the Ingress an address',
+        text: 'has no address, and its IngressClass ngnix does not exist',
+        evidence: ['IngressClasses: nginx (k8s.io/ingress-nginx)'],
       },
     ],
-    'fail-no-class': [{ on, message: 'noClass' }],
-    'fail-address-required': [{ on, message: 'noAddress' }],
+    'fail-no-class': [
+      { on, message: 'noClass', text: 'has no address and no ingressClassName, and no default IngressClass exists' },
+    ],
+    'fail-address-required': [
+      { on, message: 'noAddress', text: 'has no address from the controller of its IngressClass nginx' },
+    ],
   },
   notApplicable: ['na-being-deleted'],
-  inconclusive: ['inconclusive-new'],
-  options: { 'fail-address-required': { requireAddress: true } },
+  inconclusive: ['inconclusive-new', 'inconclusive-address-pending'],
+  options: {
+    'inconclusive-address-pending': { requireAddress: true },
+    'fail-address-required': { requireAddress: true },
+  },
 });

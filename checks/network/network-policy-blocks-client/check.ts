@@ -19,7 +19,7 @@ const confidence = 'suspected';
 
 export default defineCheck({
   version: 1,
-  title: 'Every Pod may reach the Services that it is told to reach',
+  title: 'No NetworkPolicy blocks a Pod from a Service that the Pod is configured to reach',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/services-networking/network-policies/',
@@ -30,12 +30,12 @@ export default defineCheck({
   grace: '1m',
   messages: {
     notAdmitted: {
-      text: 'needs {service}, and the NetworkPolicies of that Service do not admit the Pod: {policies}',
+      text: 'needs {service}, but the NetworkPolicies of the Service deny ingress from the Pod: {policies}',
       confidence,
       repair: 'kubectl edit networkpolicy {policy} -n {namespace}  # allow ingress from the Pod',
     },
     notLetOut: {
-      text: 'needs {service}, and the NetworkPolicies of the Pod do not let it out to that Service: {policies}',
+      text: 'needs {service}, but the NetworkPolicies of the Pod deny egress to the Service: {policies}',
       confidence,
       repair: 'kubectl edit networkpolicy {policy} -n {namespace}  # allow egress to the Pods of the Service',
     },
@@ -45,26 +45,26 @@ export default defineCheck({
   examine(pod, { get, list, report, skip }) {
     if (list(NetworkPolicy).length === 0) return skip('no NetworkPolicy exists');
     const { containers = [], initContainers = [], hostNetwork } = pod.spec ?? {};
-    if (hostNetwork) return skip('uses the network of its Node');
-    if (!pod.status?.podIPs?.length) return skip('has no address yet');
+    if (hostNetwork) return skip('uses hostNetwork');
+    if (!pod.status?.podIPs?.length) return skip('has no IP address yet');
     for (const ref of servicesNeededBy(pod, [...initContainers, ...containers], { get })) {
       const service = get(Service, ref);
       if (!service || Object.keys(service.spec?.selector ?? {}).length === 0) continue;
       const servers = selectedPods(service, { list }).filter(isLive);
       const ports = portsOfPods(service, { list });
 
-      /** The policies that keep the Pod from each server, in one direction. Empty if a server can be reached. */
-      const barriers = (direction: 'Egress' | 'Ingress'): readonly NetworkPolicy[] => {
-        const isOut = direction === 'Egress';
-        const namespace = (isOut ? pod : service).metadata.namespace ?? '';
+      /** The policies that block traffic to every server, in one direction. Empty: a server is reachable. */
+      const blockingPolicies = (direction: 'Egress' | 'Ingress'): readonly NetworkPolicy[] => {
+        const isEgress = direction === 'Egress';
+        const namespace = (isEgress ? pod : service).metadata.namespace ?? '';
         const policies = list(NetworkPolicy, { namespace }).filter(policy => allowRules(policy, direction));
         const involved = new Set<NetworkPolicy>();
         for (const server of servers) {
-          const [held, other] = isOut ? [pod, server] : [server, pod];
-          const applying = policies.filter(policy => isUnderPolicy(held, policy));
+          const [selected, peer] = isEgress ? [pod, server] : [server, pod];
+          const applying = policies.filter(policy => isUnderPolicy(selected, policy));
           const rules = applying.flatMap(policy => allowRules(policy, direction) ?? []);
           const isOpen = rules.some(
-            rule => allowsPod(rule, other, { get }) && ports.some(port => allowsPort(rule, port, server)),
+            rule => allowsPod(rule, peer, { get }) && ports.some(port => allowsPort(rule, port, server)),
           );
           if (applying.length === 0 || isOpen) return [];
           for (const policy of applying) involved.add(policy);
@@ -76,7 +76,7 @@ export default defineCheck({
         ['notAdmitted', 'Ingress'],
         ['notLetOut', 'Egress'],
       ] as const) {
-        const involved = ports.length === 0 ? [] : barriers(direction);
+        const involved = ports.length === 0 ? [] : blockingPolicies(direction);
         const [policy] = involved;
         if (!policy) continue;
         const { name, namespace = '' } = policy.metadata;

@@ -11,13 +11,15 @@ export default defineContract(check, {
     'pass-no-service',
     'pass-other-pods',
     'pass-one-server-open',
+    'pass-server-finished',
+    'pass-no-endpoint',
   ],
   fail: {
     'fail-other-client': [
       {
         on,
         message: 'notAdmitted',
-        text: 'needs Service shop/catalog, and the NetworkPolicies of that Service do not admit the Pod: catalog',
+        text: 'needs Service shop/catalog, but the NetworkPolicies of the Service deny ingress from the Pod: catalog',
       },
     ],
     'fail-other-namespace': [{ on, message: 'notAdmitted' }],
@@ -25,7 +27,7 @@ export default defineContract(check, {
       {
         on,
         message: 'notLetOut',
-        text: 'needs Service shop/catalog, and the NetworkPolicies of the Pod do not let it out to that Service: cart',
+        text: 'needs Service shop/catalog, but the NetworkPolicies of the Pod deny egress to the Service: cart',
       },
     ],
     'fail-egress-other-port': [{ on, message: 'notLetOut' }],
@@ -33,9 +35,9 @@ export default defineContract(check, {
   notApplicable: ['na-no-policy', 'na-network-of-node', 'na-no-address'],
   inconclusive: ['inconclusive-policy-is-new'],
   healthyWithout: {
-    'Pod spec.**': 'a container that names no Service needs no way to it',
-    'Pod status.**': 'a Pod without an address reaches nobody',
-    'Service spec.**': 'a Service without a selector leads to no Pod',
+    'Pod spec.**': 'a container that names no Service needs no access to a Service',
+    'Pod status.**': 'a Pod without an IP address sends no traffic',
+    'Service spec.**': 'a Service without a selector targets no Pod',
     'Pod metadata.**': 'a Pod without the label does not belong to the Service',
     'EndpointSlice metadata.**': 'the slice belongs to another Service',
     'EndpointSlice (ports[].port)': 'a Service without a port cannot be reached anyway',

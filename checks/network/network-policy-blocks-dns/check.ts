@@ -17,7 +17,7 @@ import {
 
 export default defineCheck({
   version: 1,
-  title: 'Every NetworkPolicy that lets Pods reach others by name lets them reach cluster DNS',
+  title: 'No NetworkPolicy blocks egress to cluster DNS for Pods that need to resolve names',
   severity: 'medium',
   profile: 'workloads',
   reference:
@@ -30,7 +30,7 @@ export default defineCheck({
   since: { written: 'spec' },
   messages: {
     noDns: {
-      text: 'lets {pods} reach others, but no NetworkPolicy allows their queries to cluster DNS',
+      text: 'allows some egress from {pods}, but no NetworkPolicy allows egress to cluster DNS',
       // A policy of another kind, such as CiliumNetworkPolicy, may allow the queries.
       confidence: 'suspected',
       repair: 'kubectl edit {object}  # allow egress to port {port}, UDP and TCP, in namespace {dns}',
@@ -38,14 +38,14 @@ export default defineCheck({
   },
 
   examine(policy, { derive, get, list, report, settings, skip }) {
-    if (!allowRules(policy, 'Egress')?.some(reachesByName)) return skip('lets no Pod reach anything by name');
+    if (!allowRules(policy, 'Egress')?.some(reachesByName)) return skip('allows no egress that needs DNS');
     const { namespace = '' } = policy.metadata;
     const servers = findClusterDns(settings, { derive, list }).live();
     if (servers.length === 0) return skip('no Pod of cluster DNS is known');
     const pods = list(Pod, { namespace }).filter(
       pod => isLive(pod) && isUnderPolicy(pod, policy) && (pod.spec?.dnsPolicy ?? 'ClusterFirst') === 'ClusterFirst',
     );
-    if (pods.length === 0) return skip('selects no Pod that asks cluster DNS');
+    if (pods.length === 0) return skip('selects no Pod that uses cluster DNS');
 
     const service = list(Service).find(found => isDnsService(found, settings, { derive }));
     const caches = list(Pod, { namespace: 'kube-system', labels: nodeLocalCache.labels });
@@ -57,20 +57,20 @@ export default defineCheck({
           (allowsPod(rule, server, { get }) || addresses.some(address => allowsAddress(rule, address))),
       );
     const allowing = list(NetworkPolicy, { namespace }).filter(other => allowRules(other, 'Egress')?.some(allowsDns));
-    const cutOff = pods.filter(pod => !allowing.some(other => isUnderPolicy(pod, other)));
+    const blocked = pods.filter(pod => !allowing.some(other => isUnderPolicy(pod, other)));
     const [server] = servers;
-    if (cutOff.length === 0 || !server) return;
+    if (blocked.length === 0 || !server) return;
     const data = {
-      pods: `${cutOff.length === 1 ? 'Pod' : 'Pods'} ${nameSome(cutOff, 3)}`,
+      pods: `${blocked.length === 1 ? 'Pod' : 'Pods'} ${nameSome(blocked, 3)}`,
       port: dnsPortsOf(server)[0] ?? 53,
       dns: server.metadata.namespace ?? '',
     };
-    report('noDns', data, { related: cutOff.slice(0, 10).map(toRef) });
+    report('noDns', data, { related: blocked.slice(0, 10).map(toRef) });
   },
 });
 
 /**
- * The usual address of a node-local DNS cache, and the labels of its Pods.
+ * The usual IP address of NodeLocal DNSCache, and the labels of its Pods.
  * https://kubernetes.io/docs/tasks/administer-cluster/nodelocaldns/
  */
 const nodeLocalCache = {
@@ -78,7 +78,7 @@ const nodeLocalCache = {
   labels: { matchExpressions: [{ key: 'k8s-app', operator: 'In', values: ['node-local-dns', 'nodelocaldns'] }] },
 };
 
-/** The ports of a DNS Pod for queries over UDP. Policies need these ports, not those of the Service. */
+/** The ports of a DNS Pod for queries over UDP. NetworkPolicies apply to these ports, not to Service ports. */
 const dnsPortsOf = (server: Pod): readonly number[] => {
   const declared = declaredPorts(server).filter(({ protocol }) => protocol === 'UDP');
   return declared.length > 0 ? declared.flatMap(({ containerPort }) => containerPort ?? []) : [53];

@@ -10,13 +10,15 @@ export default defineContract(check, {
     'pass-other-policy',
     'pass-address-of-service',
     'pass-node-local-cache',
+    'pass-one-of-two-dns-pods',
+    'pass-cache-of-kubespray',
   ],
   fail: {
     'fail-only-https': [
       {
         on,
         message: 'noDns',
-        text: 'lets Pod shop/cart-1 reach others, but no NetworkPolicy allows their queries to cluster DNS',
+        text: 'allows some egress from Pod shop/cart-1, but no NetworkPolicy allows egress to cluster DNS',
       },
     ],
     'fail-only-tcp': [{ on, message: 'noDns' }],

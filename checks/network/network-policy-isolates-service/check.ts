@@ -15,11 +15,11 @@ import {
 const confidence = 'suspected';
 
 const repair =
-  'kubectl edit networkpolicy {policy} -n {object.namespace}  # allow ingress on the port of the Pods: {ports}' as const;
+  'kubectl edit networkpolicy {policy} -n {object.namespace}  # allow ingress on the targetPort: {ports}' as const;
 
 export default defineCheck({
   version: 1,
-  title: 'Every Service can be reached through the NetworkPolicies of its Pods',
+  title: 'No Service is unreachable because of the NetworkPolicies of its Pods',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/services-networking/network-policies/',
@@ -30,12 +30,12 @@ export default defineCheck({
   grace: '1m',
   messages: {
     nobody: {
-      text: 'cannot be reached, because the NetworkPolicies of its Pods allow no incoming traffic: {policies}',
+      text: 'is unreachable, because the NetworkPolicies of its Pods deny all ingress: {policies}',
       confidence,
       repair,
     },
     otherPorts: {
-      text: 'cannot be reached, because the NetworkPolicies of its Pods allow other ports than {ports}: {policies}',
+      text: 'is unreachable, because the NetworkPolicies of its Pods allow no ingress on {ports}: {policies}',
       confidence,
       repair,
     },
@@ -48,7 +48,7 @@ export default defineCheck({
     if (pods.length === 0) return skip('has no Pod');
     const policies = list(NetworkPolicy, { namespace }).filter(policy => allowRules(policy, 'Ingress'));
     const isolated = pods.map(pod => ({ pod, by: policies.filter(policy => isUnderPolicy(pod, policy)) }));
-    if (isolated.some(({ by }) => by.length === 0)) return skip('has a Pod without a policy for incoming traffic');
+    if (isolated.some(({ by }) => by.length === 0)) return skip('has a Pod without a NetworkPolicy for ingress');
     const ports = portsOfPods(service, { list });
     if (ports.length === 0) return skip('has no endpoint with a port');
 

@@ -4,7 +4,7 @@ import { defineCheck, needsFurtherPods } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
-  title: 'Every NetworkPolicy is enforced by the network',
+  title: 'Every NetworkPolicy is enforced by the CNI plugin',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/services-networking/network-policies/#prerequisites',
@@ -13,8 +13,8 @@ export default defineCheck({
   documents: [IsolatedPod, ProbeConnection, ProbePlaces],
   messages: {
     ignored: {
-      text: 'has {policies} without effect: a Pod answered that a NetworkPolicy isolates',
-      repair: 'Install a network that enforces NetworkPolicies, such as Calico or Cilium, or add an agent that does.',
+      text: 'has {policies} without effect: a test Pod accepted a connection that a NetworkPolicy denies',
+      repair: 'Install a CNI plugin that enforces NetworkPolicies, such as Calico or Cilium, or add a policy agent.',
     },
   },
 

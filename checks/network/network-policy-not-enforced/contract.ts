@@ -3,7 +3,15 @@ import check from './check.ts';
 
 export default defineContract(check, {
   pass: ['pass-silent'],
-  fail: { 'fail-answered': [{ on: 'Cluster cluster', message: 'ignored' }] },
+  fail: {
+    'fail-answered': [
+      {
+        on: 'Cluster cluster',
+        message: 'ignored',
+        text: 'has 1 NetworkPolicy without effect: a test Pod accepted a connection that a NetworkPolicy denies',
+      },
+    ],
+  },
   notApplicable: ['na-no-policy', 'na-own-pod'],
   inconclusive: ['inconclusive-not-recorded'],
   healthyWithout: { 'Document json.(places[].service)': 'without a Service, the Pod of the run tests alone' },

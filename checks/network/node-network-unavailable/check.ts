@@ -5,7 +5,7 @@ const key = 'node.kubernetes.io/network-unavailable';
 
 export default defineCheck({
   version: 1,
-  title: 'No Node reports that its network is unavailable',
+  title: 'No Node reports NetworkUnavailable',
   severity: 'medium',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/reference/node/node-status/#condition',
@@ -14,19 +14,19 @@ export default defineCheck({
   grace: '3m',
   since: { condition: 'NetworkUnavailable' },
   messages: {
-    unavailable: 'reports that its network is unavailable, and takes no new Pods: {problem}',
+    unavailable: 'reports NetworkUnavailable, and accepts no new Pods: {problem}',
     everywhere: {
       escalates: 'unavailable',
-      text: 'reports that its network is unavailable, as every worker does, so no Node takes new Pods: {problem}',
+      text: 'reports NetworkUnavailable, as every worker does, so no worker accepts new Pods: {problem}',
       severity: 'critical',
     },
     taintLeft: {
-      text: 'takes no new Pods because of the taint network-unavailable, and does not report that its network is unavailable',
-      repair: 'kubectl taint node {object.name} node.kubernetes.io/network-unavailable-  # after a look at its network',
+      text: 'accepts no new Pods because of the taint network-unavailable, but does not report NetworkUnavailable',
+      repair: 'kubectl taint node {object.name} node.kubernetes.io/network-unavailable-  # test its network first',
     },
   },
   repair:
-    'kubectl get pods -A -o wide --field-selector spec.nodeName={object.name}  # repair the network agent or the cloud routes',
+    'kubectl get pods -A -o wide --field-selector spec.nodeName={object.name}  # repair the CNI agent or the cloud routes',
   causedBy: {
     'network/cni-agent-unavailable': 'same-node',
     'control-plane/cloud-controller-manager-missing': 'cluster-wide',
@@ -35,7 +35,7 @@ export default defineCheck({
   examine(node, { derive, list, report }) {
     const found = condition(node, 'NetworkUnavailable');
     if (found?.status === 'True') {
-      const problem = excerpt(found.message || found.reason || 'it gives no reason');
+      const problem = excerpt(found.message || found.reason || 'no reason is reported');
       const isUsable = (other: Node): boolean =>
         derive(workerNodes).includes(other) && condition(other, 'NetworkUnavailable')?.status !== 'True';
       return report(

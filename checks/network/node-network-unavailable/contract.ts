@@ -10,16 +10,28 @@ export default defineContract(check, {
       {
         on,
         message: 'unavailable',
-        text: 'reports that its network is unavailable, and takes no new Pods: RouteController failed to create a route',
+        text: 'reports NetworkUnavailable, and accepts no new Pods: RouteController failed to create a route',
       },
     ],
-    'fail-every-worker': [{ on, message: 'everywhere' }],
-    'fail-taint-left': [{ on, message: 'taintLeft' }],
+    'fail-every-worker': [
+      {
+        on,
+        message: 'everywhere',
+        text: 'reports NetworkUnavailable, as every worker does, so no worker accepts new Pods: RouteController failed to create a route',
+      },
+    ],
+    'fail-taint-left': [
+      {
+        on,
+        message: 'taintLeft',
+        text: 'accepts no new Pods because of the taint network-unavailable, but does not report NetworkUnavailable',
+      },
+    ],
     'fail-taint-without-condition': [{ on, message: 'taintLeft' }],
   },
   notApplicable: ['na-being-deleted'],
   inconclusive: ['inconclusive-unavailable-just-now'],
   healthyWithout: {
-    'Node spec.taints.**': 'the Node takes new Pods, and reports no problem',
+    'Node spec.taints.**': 'the Node accepts new Pods, and reports no problem',
   },
 });

@@ -3,7 +3,7 @@ import { defineCheck, groupBy, isVirtualNode, later, type Reader, toRef } from '
 
 export default defineCheck({
   version: 1,
-  title: 'Every Node has a range of Pod addresses of its own, if its network agent needs one',
+  title: 'Every Node has a unique podCIDR, if its CNI agent needs a podCIDR',
   severity: 'high',
   profile: 'platform',
   reference:
@@ -14,7 +14,7 @@ export default defineCheck({
   grace: '1m',
   options: {
     agents: {
-      description: 'Names of the DaemonSets of network agents that read podCIDR; other agents have their own ranges',
+      description: 'Names of the DaemonSets of CNI agents that read podCIDR. Other agents have their own IPAM',
       type: 'array',
       items: { type: 'string' },
       default: ['canal', 'kindnet', 'kube-flannel', 'kube-flannel-ds'] as readonly string[],
@@ -22,14 +22,14 @@ export default defineCheck({
   },
   messages: {
     missing: {
-      text: 'has no podCIDR, and its network agent {agent} needs one',
+      text: 'has no podCIDR, which its CNI agent {agent} needs',
       repair:
-        'Start the controller manager with --allocate-node-cidrs=true and a --cluster-cidr that has a free range for {object.name}.',
+        'Start kube-controller-manager with --allocate-node-cidrs=true and a --cluster-cidr that has a free range for {object.name}.',
     },
     shared: {
-      text: 'has the podCIDR {range}, as Node {other} has, so two Pods can get the same address',
+      text: 'has the same podCIDR {range} as Node {other}, so two Pods can get the same IP address',
       repair:
-        'kubectl delete node {object.name}  # drain it first; restart its kubelet afterwards, and it gets another range',
+        'kubectl delete node {object.name}  # drain the Node first. Then restart its kubelet to get a new podCIDR',
     },
   },
   causedBy: { 'control-plane/controller-manager-inactive': 'cluster-wide' },
@@ -37,7 +37,7 @@ export default defineCheck({
   examine(node, { derive, list, options, report, skip }) {
     if (isVirtualNode(node)) return skip('is a virtual Node');
     const agent = list(DaemonSet).find(({ metadata }) => options.agents.includes(metadata.name));
-    if (!agent) return skip('no network agent is known to need podCIDR');
+    if (!agent) return skip('no known CNI agent needs a podCIDR');
     const { creationTimestamp: since, name } = node.metadata;
     const ranges = rangesOf(node);
     if (ranges.length === 0)

@@ -6,18 +6,18 @@ const on = 'Node worker-1';
 export default defineContract(check, {
   pass: ['pass-own-ranges'],
   fail: {
-    'fail-no-range': [
-      { on, message: 'missing', text: 'has no podCIDR, and its network agent kube-flannel-ds needs one' },
-    ],
+    'fail-no-range': [{ on, message: 'missing', text: 'has no podCIDR, which its CNI agent kube-flannel-ds needs' }],
     'fail-range-shared': [
       {
         on,
         message: 'shared',
-        text: 'has the podCIDR 10.244.1.0/24, as Node worker-2 has, so two Pods can get the same address',
+        text: 'has the same podCIDR 10.244.1.0/24 as Node worker-2, so two Pods can get the same IP address',
       },
     ],
+    'fail-same-age': [{ on: 'Node worker-2', message: 'shared' }],
   },
   notApplicable: ['na-agent-with-own-ranges', 'na-node-alone', 'na-virtual-node', 'na-being-deleted'],
   inconclusive: ['inconclusive-joined-just-now'],
-  noScenario: 'A Node gets its range when it joins the cluster, and the API server refuses to change the range later.',
+  healthyWithout: { 'Node spec.podCIDRs[]': 'a Node without the second range shares no range' },
+  noScenario: 'A Node gets its podCIDR when it joins the cluster, and the field is immutable afterwards.',
 });

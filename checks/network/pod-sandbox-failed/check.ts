@@ -18,7 +18,7 @@ const retry = 'SandboxChanged';
 
 export default defineCheck({
   version: 1,
-  title: 'Every Pod that is to start gets a sandbox and a network',
+  title: 'No Pod is stuck in ContainerCreating with FailedCreatePodSandBox or NetworkNotReady',
   severity: 'high',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/extend-kubernetes/compute-storage-net/network-plugins/',
@@ -26,12 +26,11 @@ export default defineCheck({
   ignores: ['finished', 'being-deleted'],
   documents: [EventsOf],
   options: {
-    window: { description: 'How far Events are looked back at', type: 'string', format: 'duration', default: '15m' },
-    minCount: { description: 'Failed attempts that count', type: 'integer', minimum: 1, default: 3 },
+    window: { description: 'Older events do not count', type: 'string', format: 'duration', default: '15m' },
+    minCount: { description: 'Minimum number of failed attempts', type: 'integer', minimum: 1, default: 3 },
   },
-  messages: { noSandbox: 'does not start, because its sandbox cannot be created: {problem} ({attempts})' },
-  repair:
-    'kubectl get pods -A -o wide --field-selector spec.nodeName={node}  # repair the network agent of Node {node}',
+  messages: { noSandbox: 'cannot start, because its Pod sandbox cannot be created: {problem} ({attempts})' },
+  repair: 'kubectl get pods -A -o wide --field-selector spec.nodeName={node}  # repair the CNI agent of Node {node}',
   causedBy: {
     'network/cni-agent-unavailable': 'same-node',
     'network/cni-not-initialized': 'same-node',
@@ -58,7 +57,7 @@ export default defineCheck({
     // Each attempt has its own message, so the first attempt is the oldest event.
     const since = earliest([...failures, ...retries].flatMap(({ first }) => first ?? []));
     const data = { problem, attempts: plural(attempts, 'failure'), node };
-    // An earlier kill of a container that ran does not explain a problem of the network.
+    // An earlier OOM kill of a running container does not explain a network problem.
     report('noSandbox', data, { since, notCausedBy: problem.includes('memory') ? [] : ['workload/oom-killed'] });
   },
 
