@@ -14,11 +14,11 @@ import {
 } from 'kubefault/sdk';
 import { missingPart } from './facts.ts';
 
-const createIt = 'kubectl create configmap {configMap} -n {object.namespace} --from-literal={firstKey}=VALUE' as const;
+const create = 'kubectl create configmap {configMap} -n {object.namespace} --from-literal={firstKey}=VALUE' as const;
 
 export default defineCheck({
   version: 1,
-  title: 'Every ConfigMap and every key of one that a Pod needs exists',
+  title: 'Every ConfigMap and ConfigMap key that a Pod needs exists',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/configuration/configmap/#using-configmaps',
@@ -27,21 +27,21 @@ export default defineCheck({
   reads: [ConfigMap],
   options: {
     includeTemplates: {
-      description: 'Judge templates too, for what no live Pod of the workload refers to',
+      description: 'Also examine Pod templates, for references that no live Pod of the workload has',
       type: 'boolean',
       default: true,
     },
   },
   messages: {
-    missing: { text: 'needs ConfigMap {configMap}, which does not exist ({places})', repair: createIt },
+    missing: { text: 'needs ConfigMap {configMap}, which does not exist ({places})', repair: create },
     keyMissing: 'needs key {key}, which ConfigMap {configMap} does not have ({places})',
     missingAtNextStart: {
-      text: 'needs at its next start ConfigMap {configMap}, which does not exist ({places})',
+      text: 'needs ConfigMap {configMap} at its next start, but the ConfigMap does not exist ({places})',
       severity: 'medium',
-      repair: createIt,
+      repair: create,
     },
     keyMissingAtNextStart: {
-      text: 'needs at its next start key {key}, which ConfigMap {configMap} does not have ({places})',
+      text: 'needs key {key} at its next start, but ConfigMap {configMap} does not have the key ({places})',
       severity: 'medium',
     },
   },
@@ -51,10 +51,10 @@ export default defineCheck({
   examine(object, { cannotTell, get, list, options, report, skip }) {
     const { namespace = '' } = object.metadata;
     const pod = object.kind === 'Pod' ? object : undefined;
-    if (!pod && !options.includeTemplates) return skip('is a workload, and templates are not judged');
+    if (!pod && !options.includeTemplates) return skip('is a workload, and includeTemplates is false');
     const idle = object.kind !== 'Pod' && !wantsPods(object);
-    // An idle ReplicaSet, Job or CronJob is old or switched off. Other idle workloads may be scaled up again.
-    if (idle && ['ReplicaSet', 'Job', 'CronJob'].includes(object.kind)) return skip('wants no Pods any more');
+    // An idle ReplicaSet, Job or CronJob is old, finished or suspended. Other idle workloads may be scaled up again.
+    if (idle && ['ReplicaSet', 'Job', 'CronJob'].includes(object.kind)) return skip('has no desired Pods');
     const spec = podSpecOf(object);
     if (!spec?.containers?.length) return cannotTell('names no container');
     const broken = new Map<string, KeyedReference[]>();
@@ -87,7 +87,7 @@ export default defineCheck({
     const waiting = object.kind === 'Pod' ? containerStatuses(object).filter(({ state }) => state?.waiting) : [];
     const found = [...names].flatMap(name => get(ConfigMap, { namespace, name }) ?? []);
     return [
-      ...waiting.map(({ name, state }) => `container ${name} waits: ${state?.waiting?.reason}`),
+      ...waiting.map(({ name, state }) => `container ${name} is waiting: ${state?.waiting?.reason}`),
       ...found.map(map => `ConfigMap ${map.metadata.name} has keys ${keysOfConfigMap(map).join(', ') || '(none)'}`),
     ];
   },
@@ -96,7 +96,7 @@ export default defineCheck({
 const needed = (spec: PodSpec): readonly KeyedReference[] =>
   keyedReferences(spec, 'ConfigMap').filter(({ optional }) => !optional);
 
-/** Does the container run, or has it succeeded? Then the kubelet has already resolved its references. */
+/** Is the container running, or has it succeeded? Then the kubelet has already resolved its references. */
 const hasStarted = (pod: Pod, user: string): boolean =>
   containerStatuses(pod).some(
     ({ name, state }) => name === user && (state?.running !== undefined || state?.terminated?.exitCode === 0),

@@ -20,14 +20,18 @@ export default defineContract(check, {
       {
         on: 'Pod shop/cart-1',
         message: 'keyMissing',
-        text: 'needs key log-level, which ConfigMap cart-settings does not have (variable LOG_LEVEL of container cart)',
+        text: 'needs key log-level, which ConfigMap cart-settings does not have (environment variable LOG_LEVEL of container cart)',
+        evidence: [
+          'container cart is waiting: CreateContainerConfigError',
+          'ConfigMap cart-settings has keys loglevel',
+        ],
       },
     ],
     'fail-env-object': [
       {
         on: 'Pod shop/cart-1',
         message: 'missing',
-        text: 'needs ConfigMap cart-settings, which does not exist (variable LOG_LEVEL of container cart)',
+        text: 'needs ConfigMap cart-settings, which does not exist (environment variable LOG_LEVEL of container cart)',
       },
     ],
     'fail-object-in-other-namespace': [{ on: 'Pod shop/cart-1', message: 'missing' }],
@@ -46,7 +50,7 @@ export default defineContract(check, {
       {
         on: 'Pod shop/cart-1',
         message: 'keyMissingAtNextStart',
-        text: 'needs at its next start key log-level, which ConfigMap cart-settings does not have (variable LOG_LEVEL of container cart)',
+        text: 'needs key log-level at its next start, but ConfigMap cart-settings does not have the key (environment variable LOG_LEVEL of container cart)',
       },
     ],
     'fail-init-container-done': [{ on: 'Pod shop/cart-1', message: 'missingAtNextStart' }],
@@ -65,7 +69,7 @@ export default defineContract(check, {
       {
         on: 'StatefulSet shop/cart',
         message: 'missingAtNextStart',
-        text: 'needs at its next start ConfigMap cart-settings-v2, which does not exist (envFrom of container cart)',
+        text: 'needs ConfigMap cart-settings-v2 at its next start, but the ConfigMap does not exist (envFrom of container cart)',
       },
     ],
     'fail-optional-in-pods-only': [{ on: 'StatefulSet shop/cart', message: 'missingAtNextStart' }],
@@ -82,6 +86,7 @@ export default defineContract(check, {
     'fail-configmap-deleted-under-pod': [
       { on: 'Deployment configmap-deleted-under-pod/cart', message: 'missingAtNextStart' },
     ],
+    'fail-volume-after-reboot': [{ on: 'Pod shop/cart-1', message: 'missing' }],
   },
   notApplicable: [
     'na-finished-pod',
@@ -101,7 +106,7 @@ export default defineContract(check, {
     'Pod spec.(initContainers[])': noReference,
     '* **.(volumes[].configMap)': noReference,
     'Pod spec.volumes[].(projected.sources[].configMap)': noReference,
-    'Pod spec.volumes[].configMap.(items[])': 'a volume without items takes all keys',
+    'Pod spec.volumes[].configMap.(items[])': 'a volume without items mounts all keys',
     '* **.volumes[].name': notMounted,
     '* **.(volumeMounts[].name)': notMounted,
   },

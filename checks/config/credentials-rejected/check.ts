@@ -5,7 +5,7 @@ import { isRefusal, isServer } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'Every program can log in to the servers that it uses',
+  title: 'No container logs authentication failures',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-application/debug-running-pod/',
@@ -13,11 +13,11 @@ export default defineCheck({
   ignores: ['finished', 'being-deleted'],
   documents: [PodLog, PodLogSample],
   messages: {
-    refused: 'container {container} is refused by a server because of its credentials: {line}',
+    refused: 'container {container} fails to authenticate to a server, or is denied access: {line}',
     refuses: {
-      text: 'container {container} refuses a client because of its credentials: {line}',
+      text: 'container {container} rejects the credentials or permissions of a client: {line}',
       severity: 'medium',
-      repair: 'Find the client in the line, and give the client the account that the server knows.',
+      repair: 'Find the client in the log line, and configure the client with valid credentials.',
     },
   },
   repair: 'Compare the Secret of container {container} with the account on the server. Then restart the Pods.',

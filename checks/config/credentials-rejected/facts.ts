@@ -1,6 +1,6 @@
 import type { Pod } from 'kubefault/resources';
 
-/** Error messages of servers and their clients for a wrong user or password, or for an account without rights. */
+/** Error messages of servers and their clients for a wrong user or password, or for an account without permissions. */
 const refusals = [
   'Access denied for user|command denied to user', // MySQL, MariaDB
   'password authentication failed for user', // PostgreSQL
@@ -21,13 +21,13 @@ const refusals = [
 ];
 const refusal = new RegExp(refusals.join('|'), 'i');
 
-/** Does a line of a log say that somebody was refused because of an account or its rights? */
+/** Does a log line report failed authentication or missing permissions? */
 export const isRefusal = (text: string): boolean => refusal.test(text.slice(0, 2_000));
 
 const server =
   /(?:^|\/)(?:postgres(?:ql)?|postgis|timescaledb(?:-ha)?|mysql(?:-server)?|mariadb(?:-galera)?|percona-server|mongo(?:db)?|redis|valkey|rabbitmq|kafka|openldap|minio)(?::|@|$)/;
 
-/** Does a container run a server that others log in to? The name of its image says so. */
+/** Does a container run a server that others log in to? The name of its image decides. */
 export function isServer({ spec }: Pod, container: string): boolean {
   const { image = '' } = spec?.containers?.find(({ name }) => name === container) ?? {};
   return server.test(image);

@@ -11,14 +11,15 @@ import {
   wantsPods,
   workloads,
 } from 'kubefault/sdk';
-import { asksClusterDns, isExternal, missingService, unresolvedIn } from './facts.ts';
+import { isExternal, missingService, unresolvedIn, usesClusterDns } from './facts.ts';
 
-const named = 'container {container} is told to reach {host}, and there is no Service {service}{elsewhere}' as const;
+const named =
+  'container {container} is configured to reach {host}, but there is no Service {service}{elsewhere}' as const;
 const external = 'container {container} cannot resolve {host}: {line}' as const;
 const repairOfExternal =
-  'Correct {host} in the settings of container {container}, or repair the DNS server that has to know the name.';
+  'Correct {host} in the configuration of container {container}, or repair the nameserver for this name.';
 
-/** If a name stands for a Service that does not exist, cluster DNS works as it should. */
+/** If a name refers to a Service that does not exist, cluster DNS works as it should. */
 const causesOfExternal = {
   'dns/service-no-endpoints': 'cluster-wide',
   'dns/service-misdefined': 'cluster-wide',
@@ -29,7 +30,7 @@ const causesOfExternal = {
 
 export default defineCheck({
   version: 2,
-  title: 'Every host that a Pod is told to reach, or that its log names, can be resolved',
+  title: 'Every hostname in the configuration or the log of a Pod resolves',
   severity: 'high',
   profile: 'workloads',
   reference:
@@ -44,25 +45,25 @@ export default defineCheck({
     // The name may resolve through the search domains of the Node.
     namedUnharmed: { text: named, severity: 'medium', confidence: 'suspected' },
     external: { text: external, repair: repairOfExternal },
-    // Many programs ask for updates from the internet, and run well without them.
+    // Many programs check the internet for updates, and run well without them.
     externalUnharmed: { text: external, severity: 'medium', repair: repairOfExternal },
   },
-  repair: 'Give container {container} the name of a Service that exists (NAME.NAMESPACE), or create Service {service}.',
+  repair: 'Configure container {container} with an existing Service (NAME.NAMESPACE), or create Service {service}.',
   causedBy: { ...causesOfExternal, 'service/governing-service-missing': 'owner' },
 
   examine(object, { cannotTell, derive, get, list, older, read, report, settings, skip }) {
     const { name, namespace = '', creationTimestamp: since } = object.metadata;
     const isPod = object.kind === 'Pod';
-    if (!isPod && !wantsPods(object)) return skip('wants no Pods');
-    if (!isPod && livePodsOf(object, { list }).length > 0) return skip('its Pods are judged');
+    if (!isPod && !wantsPods(object)) return skip('has no desired Pods');
+    if (!isPod && livePodsOf(object, { list }).length > 0) return skip('its Pods are examined');
     const spec = podSpecOf(object);
     if (!spec?.containers?.length) return cannotTell('names no container');
-    if (!asksClusterDns(spec)) return skip('does not ask cluster DNS');
+    if (!usesClusterDns(spec)) return skip('does not use cluster DNS');
     const logs = isPod ? searchedLogs(object, { derive, older, read }) : [];
     const isTroubled = logs.some(log => log.isTroubled);
     const resolver = { name, namespace, spec, clusterDomain: settings.clusterDomain };
     const known = new Set<string>();
-    const say = (container: string, host: string, line?: string): void => {
+    const inspect = (container: string, host: string, line?: string): void => {
       const key = `${container}/${host}`;
       if (known.has(key)) return;
       const missing = missingService(host, resolver, { get, list });
@@ -78,9 +79,9 @@ export default defineCheck({
       known.add(key);
     };
     for (const container of [...(spec.initContainers ?? []), ...spec.containers])
-      for (const address of configuredAddresses(container)) say(container.name ?? '', address.replace(/:\d+$/, ''));
+      for (const address of configuredAddresses(container)) inspect(container.name ?? '', address.replace(/:\d+$/, ''));
     if (isPod && containersWithoutState(object).length > 0) cannotTell('the state of a container is not reported');
-    for (const log of logs) for (const { host, line } of unresolvedIn(log, older)) say(log.container, host, line);
+    for (const log of logs) for (const { host, line } of unresolvedIn(log, older)) inspect(log.container, host, line);
   },
 
   evidence: ({ metadata: { namespace = '' } }, { list }) => {

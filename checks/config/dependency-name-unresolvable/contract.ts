@@ -3,7 +3,7 @@ import check from './check.ts';
 
 const pod = 'Pod shop/cart-1';
 const unharmed = [{ on: pod, message: 'namedUnharmed' }] as const;
-const tells = 'arguments that name no host tell nothing';
+const noHost = 'arguments without a hostname need no DNS';
 
 export default defineContract(check, {
   pass: [
@@ -36,10 +36,17 @@ export default defineContract(check, {
       {
         on: pod,
         message: 'unresolved',
-        text: 'container cart cannot resolve db-main, and there is no Service shop/db-main; there is one in data: Error: getaddrinfo ENOTFOUND db-main',
+        text: 'container cart cannot resolve db-main, and there is no Service shop/db-main; that name exists in namespace data: Error: getaddrinfo ENOTFOUND db-main',
+        evidence: ['namespace shop has Services mysql'],
       },
     ],
-    'fail-log-of-alias': [{ on: pod, message: 'external' }],
+    'fail-log-of-alias': [
+      {
+        on: pod,
+        message: 'external',
+        text: 'container cart cannot resolve db-main: Error: getaddrinfo ENOTFOUND db-main',
+      },
+    ],
     'fail-log-of-many-programs': Array.from({ length: 20 }, () => ({ on: pod, message: 'unresolved' as const })),
     'fail-previous-run': [{ on: pod, message: 'unresolved' }],
     'fail-second-container': [
@@ -71,17 +78,23 @@ export default defineContract(check, {
       {
         on: pod,
         message: 'namedUnharmed',
-        text: 'container cart is told to reach db-main, and there is no Service shop/db-main',
+        text: 'container cart is configured to reach db-main, but there is no Service shop/db-main',
       },
     ],
-    'fail-arguments-of-crashing-pod': [{ on: pod, message: 'named' }],
+    'fail-arguments-of-crashing-pod': [
+      {
+        on: pod,
+        message: 'named',
+        text: 'container cart is configured to reach db-main, but there is no Service shop/db-main',
+      },
+    ],
     'fail-flag-and-value': unharmed,
     'fail-url-in-script': unharmed,
     'fail-other-namespace': [
       {
         on: pod,
         message: 'namedUnharmed',
-        text: 'container cart is told to reach queue.shared, and there is no Service shared/queue',
+        text: 'container cart is configured to reach queue.shared, but there is no Service shared/queue',
       },
     ],
     'fail-namespace-gone': unharmed,
@@ -97,6 +110,10 @@ export default defineContract(check, {
     'fail-pod-not-workload': [{ on: 'StatefulSet shop/cart', message: 'namedUnharmed' }],
     'fail-backend-name-typo': [{ on: 'Deployment backend-name-typo/cart', message: 'unresolved' }],
     'fail-init-waits-for-absent-service': [{ on: 'Deployment init-waits-for-absent-service/cart', message: 'named' }],
+    'fail-search-domains': [
+      { on: pod, message: 'namedUnharmed' },
+      { on: pod, message: 'namedUnharmed' },
+    ],
   },
   notApplicable: [
     'na-old-replica-set',
@@ -105,21 +122,22 @@ export default defineContract(check, {
     'na-dns-policy-none',
     'na-dns-of-node',
     'na-host-network',
+    'na-pod-with-dns-of-node',
   ],
-  inconclusive: ['inconclusive-log-not-recorded'],
+  inconclusive: ['inconclusive-log-not-recorded', 'inconclusive-no-container', 'inconclusive-no-state'],
   settings: { 'fail-other-domain-of-cluster': { clusterDomain: 'lab.example' } },
   healthyWithout: {
-    'Service spec.type': 'without the type, the Service has an address of its own',
-    'Pod spec.containers[].args.**': tells,
-    'Deployment spec.template.spec.containers[].args.**': tells,
-    'StatefulSet spec.template.spec.containers[].args.**': tells,
-    'DaemonSet spec.template.spec.containers[].args.**': tells,
-    'ReplicaSet spec.template.spec.containers[].args.**': tells,
-    'Job spec.template.spec.containers[].args.**': tells,
-    'CronJob spec.jobTemplate.spec.template.spec.containers[].args.**': tells,
-    'Pod spec.containers[].command.**': tells,
-    'Pod spec.containers[].env': 'a Pod without variables is told no host',
-    'Pod spec.dnsPolicy': 'by default a Pod on the network of its Node asks the resolver of the Node',
+    'Service spec.type': 'without the type, the Service has its own ClusterIP',
+    'Pod spec.containers[].args.**': noHost,
+    'Deployment spec.template.spec.containers[].args.**': noHost,
+    'StatefulSet spec.template.spec.containers[].args.**': noHost,
+    'DaemonSet spec.template.spec.containers[].args.**': noHost,
+    'ReplicaSet spec.template.spec.containers[].args.**': noHost,
+    'Job spec.template.spec.containers[].args.**': noHost,
+    'CronJob spec.jobTemplate.spec.template.spec.containers[].args.**': noHost,
+    'Pod spec.containers[].command.**': noHost,
+    'Pod spec.containers[].env': 'a Pod without environment variables has no hostname there',
+    'Pod spec.dnsPolicy': 'by default a Pod with hostNetwork uses the nameserver of its Node',
     'Pod status.**': 'no container has started, so none can have failed to resolve',
   },
 });

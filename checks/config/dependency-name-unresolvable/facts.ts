@@ -7,24 +7,21 @@ interface ServiceMeant {
   readonly namespaces: readonly string[];
 }
 
-/** The Pod or workload that looks up a host name. */
+/** The Pod or workload that resolves a hostname. */
 interface Resolver {
-  /** If a host name equals this name, the Pod means itself. */
+  /** If a hostname equals this name, the Pod means itself. */
   readonly name: string;
   readonly namespace: string;
   readonly spec: PodSpec;
   readonly clusterDomain: string;
 }
 
-/**
- * Does the Pod ask cluster DNS at all?
- * https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/#pod-s-dns-policy
- */
-export const asksClusterDns = ({ dnsPolicy = 'ClusterFirst', hostNetwork }: PodSpec): boolean =>
+/** https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/#pod-s-dns-policy */
+export const usesClusterDns = ({ dnsPolicy = 'ClusterFirst', hostNetwork }: PodSpec): boolean =>
   dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork);
 
 /**
- * Finds the Service that a host name stands for. Undefined if the name may mean something else. Examples: IP addresses,
+ * Finds the Service that a hostname refers to. Undefined if the name may mean something else. Examples: IP addresses,
  * hosts of other domains, aliases, Nodes, and Pods behind a headless Service.
  * https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/#namespaces-of-services
  */
@@ -34,21 +31,21 @@ function serviceMeant(
   { get }: Pick<Reader<typeof Service | typeof Namespace | typeof Node>, 'get'>,
 ): ServiceMeant | undefined {
   const host = written.toLowerCase().replace(/\.$/, '');
-  if (isKnownHere(host, self, spec)) return undefined;
+  if (resolvesLocally(host, self, spec)) return undefined;
   const short = host.endsWith(`.svc.${clusterDomain}`) ? host.slice(0, -clusterDomain.length - 1) : host;
   const labels = short.split('.');
   if (labels.length > 1 && labels.at(-1) === 'svc') {
-    const [name, in_] = labels.slice(-3, -1);
-    return name && in_ && labels.length <= 4 ? { name, namespaces: [in_] } : undefined;
+    const [name, parent] = labels.slice(-3, -1);
+    return name && parent && labels.length <= 4 ? { name, namespaces: [parent] } : undefined;
   }
   const searches = (spec.dnsConfig?.searches ?? []).map(domain => domain.replace(/\.$/, ''));
   const namespaces = [...new Set([namespace, ...searches.flatMap(domain => namespaceOf(domain, clusterDomain) ?? [])])];
   // A search domain outside the cluster may resolve any short name.
   if (searches.some(domain => !`.${domain}`.endsWith(`.${clusterDomain}`))) return undefined;
-  const [name = '', in_, ...more] = labels;
-  if (in_ === undefined) return get(Node, { name }) ? undefined : { name, namespaces };
-  const isNamespace = more.length === 0 && get(Namespace, { name: in_ }) !== undefined;
-  return isNamespace && !get(Service, { namespace, name: in_ }) ? { name, namespaces: [in_] } : undefined;
+  const [name = '', parent, ...more] = labels;
+  if (parent === undefined) return get(Node, { name }) ? undefined : { name, namespaces };
+  const isNamespace = more.length === 0 && get(Namespace, { name: parent }) !== undefined;
+  return isNamespace && !get(Service, { namespace, name: parent }) ? { name, namespaces: [parent] } : undefined;
 }
 
 /** Reads the namespace from a search domain: `data` from `data.svc.cluster.local`. */
@@ -57,7 +54,7 @@ function namespaceOf(domain: string, clusterDomain: string): string | undefined 
   return svc === 'svc' && rest.join('.') === clusterDomain ? namespace : undefined;
 }
 
-/** Can only a DNS server outside of the cluster know this host? The host may be a Service that stands for such a name. */
+/** Can only a nameserver outside the cluster resolve this host? An ExternalName Service counts too. */
 export function isExternal(
   written: string,
   resolver: Resolver,
@@ -71,25 +68,25 @@ export function isExternal(
   const labels = host.split('.');
   const [, parent = '', ...more] = labels;
   const isOfCluster = host.endsWith(`.${clusterDomain}`) || labels.at(-1) === 'svc';
-  if (parent === '' || isOfCluster || isKnownHere(host, self, spec) || get(Node, { name: host })) return false;
+  if (parent === '' || isOfCluster || resolvesLocally(host, self, spec) || get(Node, { name: host })) return false;
   // `db-0.db` is a Pod behind a headless Service, and `db.data` a Service of another namespace.
   return more.length > 0 || !(get(Namespace, { name: parent }) || get(Service, { namespace, name: parent }));
 }
 
-/** Does a Pod know the host without asking a DNS server? */
-function isKnownHere(host: string, self: string, spec: PodSpec): boolean {
+/** Can a Pod resolve the host without a nameserver? */
+function resolvesLocally(host: string, self: string, spec: PodSpec): boolean {
   const aliases = (spec.hostAliases ?? []).flatMap(({ hostnames = [] }) => hostnames);
   return ['localhost', self, spec.hostname].includes(host) || aliases.includes(host) || /^[\d.]+$/.test(host);
 }
 
-/** A Service that a host name stands for, and that does not exist. */
+/** A Service that a hostname refers to, and that does not exist. */
 interface MissingService {
   readonly service: Ref;
-  /** `; there is one in data`, or empty. Often the Service exists, but in another namespace. */
+  /** `; that name exists in namespace data`, or empty. Often the Service exists, but in another namespace. */
   readonly elsewhere: string;
 }
 
-/** The missing Service that a host name stands for. Undefined if the Service exists, or if the name is unclear. */
+/** The missing Service that a hostname refers to. Undefined if the Service exists, or if the name is unclear. */
 export function missingService(
   host: string,
   resolver: Resolver,
@@ -102,7 +99,7 @@ export function missingService(
   );
   return {
     service: { kind: 'Service', namespace: meant.namespaces[0], name: meant.name },
-    elsewhere: others.length > 0 ? `; there is one in ${others.slice(0, 5).join(', ')}` : '',
+    elsewhere: others.length > 0 ? `; that name exists in namespace ${others.slice(0, 5).join(', ')}` : '',
   };
 }
 

@@ -3,7 +3,7 @@ import { configuredAddresses, defineCheck, formatRef, servicesIn } from 'kubefau
 
 export default defineCheck({
   version: 1,
-  title: 'Every port that a Pod is told to reach is a port of its Service',
+  title: 'Every port that a Pod is configured to reach exists on the target Service',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/#is-the-service-defined-correctly',
@@ -13,11 +13,11 @@ export default defineCheck({
   messages: {
     // The program may never use the address.
     unserved: {
-      text: 'container {container} is told to reach {address}, and {service} has no port {port}; it has {ports}',
+      text: 'container {container} is configured to reach {address}, but {service} has no port {port}, only {ports}',
       confidence: 'suspected',
     },
   },
-  repair: 'Correct the port in the settings of container {container}, or add port {port} to {service}.',
+  repair: 'Correct the port in the configuration of container {container}, or add port {port} to {service}.',
 
   examine(pod, { cannotTell, get, report }) {
     const { containers = [], initContainers = [] } = pod.spec ?? {};
@@ -28,7 +28,7 @@ export default defineCheck({
         if (port === undefined) continue;
         const [ref] = servicesIn([address], pod, { get });
         const { clusterIP, ports = [] } = (ref && get(Service, ref)?.spec) ?? {};
-        // The address of a headless Service leads to its Pods, and to any port of theirs.
+        // A headless Service resolves to the IP addresses of its Pods, so any port can work.
         if (!ref || clusterIP === 'None' || ports.length === 0 || ports.some(({ port: own }) => String(own) === port))
           continue;
         const data = {

@@ -11,17 +11,21 @@ export default defineContract(check, {
     'pass-without-port',
     'pass-own-service',
     'pass-outside-host',
+    'pass-external-name',
   ],
   fail: {
     'fail-variable': [
       {
         on,
         message: 'unserved',
-        text: 'container cart is told to reach catalog:8082, and Service shop/catalog has no port 8082; it has 8080, 9090',
+        text: 'container cart is configured to reach catalog:8082, but Service shop/catalog has no port 8082, only 8080, 9090',
       },
     ],
     'fail-argument': [{ on, message: 'unserved' }],
-    'fail-other-namespace': [{ on, message: 'unserved' }],
+    'fail-other-namespace': [
+      { on, message: 'unserved' },
+      { on, message: 'unserved' },
+    ],
   },
   notApplicable: ['na-finished'],
   inconclusive: ['inconclusive-no-container'],

@@ -1,7 +1,7 @@
 import { ConfigMap, Node, Pod } from 'kubefault/resources';
 import { containerStatuses, defineCheck, excerpt, parseVersion } from 'kubefault/sdk';
 
-/** The minor version of the kubelets that accept almost every name of a variable. */
+/** The minor version of the kubelets that accept almost every environment variable name. */
 const relaxedSince = 32;
 
 /** Matches the names that older kubelets accept. */
@@ -9,7 +9,7 @@ const validName = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/;
 
 export default defineCheck({
   version: 1,
-  title: 'Every key that a container loads with envFrom becomes a variable',
+  title: 'Every key that a container loads with envFrom becomes an environment variable',
   severity: 'medium',
   profile: 'workloads',
   reference:
@@ -19,7 +19,7 @@ export default defineCheck({
   reads: [ConfigMap, Node],
   messages: {
     skipped:
-      'starts container {container} without {keys} of ConfigMap {configMap}, as kubelet {version} takes no such names',
+      'container {container} lacks {keys} of ConfigMap {configMap}: invalid environment variable names for kubelet {version}',
   },
   repair: 'Rename the keys, or set a prefix such as CFG_ in envFrom, so that each name begins with a letter.',
 
@@ -32,7 +32,7 @@ export default defineCheck({
     );
     if (sources.length === 0) return skip('loads no ConfigMap with envFrom');
     const node = get(Node, { name: pod.spec?.nodeName ?? '' });
-    if (!node) return skip('is on no Node');
+    if (!node) return skip('is not scheduled');
     const { kubeletVersion = '' } = node.status?.nodeInfo ?? {};
     const version = parseVersion(kubeletVersion);
     if (!version) return cannotTell('the version of its kubelet is not known');

@@ -10,16 +10,16 @@ export default defineContract(check, {
       {
         on,
         message: 'skipped',
-        text: 'starts container web without 1st.key of ConfigMap web, as kubelet v1.31.4 takes no such names',
+        text: 'container web lacks 1st.key of ConfigMap web: invalid environment variable names for kubelet v1.31.4',
       },
     ],
   },
-  notApplicable: ['na-no-env-from', 'na-no-node'],
+  notApplicable: ['na-no-env-from', 'na-no-node', 'na-other-pods'],
   healthyWithout: {
     'Pod spec.containers.**': 'a container need not load a ConfigMap',
     'Pod spec.nodeName': 'a Pod without a Node has not started',
-    'ConfigMap data.**': 'a ConfigMap without keys sets no variables',
+    'ConfigMap data.**': 'a ConfigMap without keys sets no environment variables',
   },
   inconclusive: ['inconclusive-no-version'],
-  noScenario: 'The kubelet of the lab is v1.34, and every kubelet since v1.32 accepts all keys of ConfigMaps.',
+  noScenario: 'Test clusters run kubelet v1.34, and every kubelet since v1.32 accepts all keys of ConfigMaps.',
 });

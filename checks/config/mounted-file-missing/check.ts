@@ -3,11 +3,11 @@ import { defineCheck, isReady, joinSome, keysOfConfigMap } from 'kubefault/sdk';
 import { filesMountedBy } from './facts.ts';
 
 const text =
-  'container {container} mounts {path} from key {key} of ConfigMap {configMap}, which has no such key, only {keys}' as const;
+  'container {container} mounts {path} from subPath {key} of ConfigMap {configMap}, but the volume has only {keys}' as const;
 
 export default defineCheck({
   version: 1,
-  title: 'Every single file that a container mounts from a ConfigMap exists there',
+  title: 'Every subPath that a container mounts from a ConfigMap exists',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/storage/volumes/#using-subpath',
@@ -21,13 +21,13 @@ export default defineCheck({
     const { creationTimestamp: since, namespace } = pod.metadata;
     if (!pod.spec?.containers?.length) return cannotTell('names no container');
     const files = filesMountedBy(pod.spec);
-    if (files.length === 0) return skip('mounts no single file of a ConfigMap');
+    if (files.length === 0) return skip('mounts no ConfigMap with subPath');
     for (const { configMap, container, path, key, paths } of files) {
       const found = get(ConfigMap, { namespace, name: configMap });
       if (!found) continue;
-      const there = paths ?? keysOfConfigMap(found);
-      if (there.some(name => name === key || name.startsWith(`${key}/`))) continue;
-      const data = { configMap, container, path, key, keys: joinSome(there, 5) || '(none)' };
+      const existing = paths ?? keysOfConfigMap(found);
+      if (existing.some(name => name === key || name.startsWith(`${key}/`))) continue;
+      const data = { configMap, container, path, key, keys: joinSome(existing, 5) || '(none)' };
       const related = [{ kind: 'ConfigMap', namespace, name: configMap }];
       report(isReady(pod) ? 'missingUnharmed' : 'missing', data, { key: `${container} ${path}`, since, related });
     }

@@ -10,16 +10,24 @@ export default defineContract(check, {
       {
         on,
         message: 'missing',
-        text: 'container cart mounts /etc/cart.conf from key cart.cnf of ConfigMap settings, which has no such key, only cart.conf, log.conf',
+        text: 'container cart mounts /etc/cart.conf from subPath cart.cnf of ConfigMap settings, but the volume has only cart.conf, log.conf',
       },
     ],
-    'fail-while-ready': [{ on, message: 'missingUnharmed' }],
+    'fail-while-ready': [
+      {
+        on,
+        message: 'missingUnharmed',
+        text: 'container cart mounts /etc/cart.conf from subPath cart.cnf of ConfigMap settings, but the volume has only cart.conf, log.conf',
+      },
+      { on, message: 'missingUnharmed' },
+    ],
     'fail-not-among-items': [{ on, message: 'missing' }],
   },
   notApplicable: ['na-whole-volume', 'na-finished', 'na-being-deleted'],
+  inconclusive: ['inconclusive-no-container'],
   healthyWithout: {
-    'Pod spec.containers[].volumeMounts[].**': 'a container that mounts no single file needs none',
-    'Pod spec.containers[].volumeMounts': 'a container that mounts no single file needs none',
+    'Pod spec.containers[].volumeMounts[].**': 'a container without a subPath needs no particular key',
+    'Pod spec.containers[].volumeMounts': 'a container without a subPath needs no particular key',
     'Pod spec.volumes[].**': 'a volume of another kind has no keys',
     'Pod spec.volumes': 'a volume of another kind has no keys',
   },

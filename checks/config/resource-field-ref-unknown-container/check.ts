@@ -4,7 +4,7 @@ import { unknownContainers } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'Every container exists whose requests or limits a variable or volume asks for',
+  title: 'Every resourceFieldRef refers to a container that exists',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/workloads/pods/downward-api/#downwardapi-resourceFieldRef',
@@ -13,7 +13,7 @@ export default defineCheck({
   since: { written: 'spec' },
   messages: {
     unknown: {
-      text: 'asks for resources of container {container}, which the Pod does not have ({places})',
+      text: 'has a resourceFieldRef to container {container}, which the Pod does not have ({places})',
       repair: 'kubectl edit {object}  # set containerName of {place} to one of: {existing}',
     },
   },

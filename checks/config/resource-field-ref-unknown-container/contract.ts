@@ -12,7 +12,7 @@ export default defineContract(check, {
       {
         on,
         message: 'unknown',
-        text: 'asks for resources of container nginx, which the Pod does not have (variable CPUS of container cart, variable MEMORY of container cart)',
+        text: 'has a resourceFieldRef to container nginx, which the Pod does not have (environment variable CPUS of container cart, environment variable MEMORY of container cart)',
       },
     ],
     'fail-volume': [{ on, message: 'unknown' }],

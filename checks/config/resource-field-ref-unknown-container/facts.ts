@@ -1,22 +1,22 @@
 import { type PodSpec, perPart, perTemplate, type TemplateContainer } from 'kubefault/sdk';
 
-/** A place in a Pod spec that asks for the requests or limits of a container. */
+/** A field of a Pod spec that refers to the requests or limits of a container. */
 interface ResourceReference {
   readonly container: string;
-  /** The place in words: `variable CPUS of container cart`, `volume podinfo`. */
+  /** The field in words: `environment variable CPUS of container cart`, `volume podinfo`. */
   readonly place: string;
 }
 
 type Volume = NonNullable<PodSpec['volumes']>[number];
 
-/** The places in a Pod spec that ask for the requests or limits of a container that does not exist. */
+/** The fields of a Pod spec that refer to the requests or limits of a container that does not exist. */
 export const unknownContainers = perTemplate(({ containers = [], initContainers = [], volumes = [] }) => {
   const all = [...initContainers, ...containers];
   return resourceReferences(all, volumes).filter(({ container }) => !all.some(({ name }) => name === container));
 });
 
 /**
- * Lists the places that name another container in `resourceFieldRef`. Without a name, the reference means its own
+ * Lists the fields that name another container in `resourceFieldRef`. Without a name, the reference means its own
  * container. The kubelet never sets up a volume that no container mounts, so such a volume is left out.
  */
 const resourceReferences = (
@@ -26,7 +26,7 @@ const resourceReferences = (
   ...containers.flatMap(({ name, env }) =>
     (env ? namedInVariables(env) : []).map(({ container, variable }) => ({
       container,
-      place: `variable ${variable} of container ${name}`,
+      place: `environment variable ${variable} of container ${name}`,
     })),
   ),
   ...volumes.flatMap(volume => {

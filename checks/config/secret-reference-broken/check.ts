@@ -10,7 +10,7 @@ const starts = '3m';
 
 export default defineCheck({
   version: 1,
-  title: 'No Pod waits for a Secret, or a key of one, that does not exist',
+  title: 'No Pod waits for a missing Secret or Secret key',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/configuration/secret/#using-a-secret',
@@ -36,11 +36,11 @@ export default defineCheck({
     if (!spec.containers?.length) return cannotTell('names no container');
     const references = keyedReferences(spec, 'Secret').filter(({ optional }) => !optional);
     const { refused, hasStarted, hasVolumes } = progressOf(pod);
-    const said = new Set<string>();
-    const say = (secret: string, key: string | undefined, places: readonly string[]): void => {
+    const reported = new Set<string>();
+    const reportOnce = (secret: string, key: string | undefined, places: readonly string[]): void => {
       const id = key === undefined ? secret : `${secret}/${key}`;
-      if (said.has(id)) return;
-      said.add(id);
+      if (reported.has(id)) return;
+      reported.add(id);
       const related = [{ kind: 'Secret', namespace: pod.metadata.namespace, name: secret }];
       const firstKey = references.find(reference => reference.name === secret && reference.key)?.key ?? 'KEY';
       const data = { secret, firstKey, places: places.join(', ') };
@@ -49,15 +49,15 @@ export default defineCheck({
     };
     for (const { container, message } of refused)
       for (const { secret = '', key } of complaints(message)) {
-        const mine = references.filter(
+        const matching = references.filter(
           ({ name, users, volume }) => name === secret && users.includes(container) && !volume,
         );
-        const places = mine.filter(reference => key === undefined || reference.key === key).map(({ place }) => place);
-        say(secret, key, places.length > 0 ? places : [`container ${container}`]);
+        const places = matching.filter(at => key === undefined || at.key === key).map(({ place }) => place);
+        reportOnce(secret, key, places.length > 0 ? places : [`container ${container}`]);
       }
     const open = references.filter(({ users, volume }) => (volume ? !hasVolumes : !users.every(hasStarted)));
     if (open.length === 0) return;
-    if (!spec.nodeName && containerStatuses(pod).length === 0) return skip('is on no Node yet');
+    if (!spec.nodeName && containerStatuses(pod).length === 0) return skip('is not scheduled yet');
     const mounts = open.some(({ volume }) => volume)
       ? read(EventsOf, toRef(pod)).filter(({ reason }) => reason === 'FailedMount')
       : [];
@@ -66,12 +66,12 @@ export default defineCheck({
       for (const { message = '' } of mounts)
         for (const { secret, key } of complaints(message)) {
           const volume = /for volume "([^"]+)"/.exec(message)?.[1];
-          const mine = open.filter(at => at.volume === volume && (secret ? at.name === secret : at.key === key));
-          say(secret ?? mine[0]?.name ?? '(unknown)', key, [`volume ${volume}`]);
+          const source = open.find(at => at.volume === volume && at.key === key);
+          reportOnce(secret ?? source?.name ?? '(unknown)', key, [`volume ${volume}`]);
         }
-    if (said.size > 0) return;
+    if (reported.size > 0) return;
     const began = condition(pod, 'PodScheduled')?.lastTransitionTime ?? pod.metadata.creationTimestamp;
-    const reason = 'needs a Secret, and has not come so far that the kubelet has looked for it';
+    const reason = 'needs a Secret that the kubelet has not tried to read yet';
     cannotTell(reason, began ? { since: began, grace: starts } : undefined);
   },
 });

@@ -19,14 +19,14 @@ export default defineContract(check, {
       {
         on: pod,
         message: 'missing',
-        text: 'needs Secret cart-db, which does not exist (variable DB_PASSWORD of container cart)',
+        text: 'needs Secret cart-db, which does not exist (environment variable DB_PASSWORD of container cart)',
       },
     ],
     'fail-env-key': [
       {
         on: pod,
         message: 'keyMissing',
-        text: 'needs key password, which Secret cart-db does not have (variable DB_PASSWORD of container cart)',
+        text: 'needs key password, which Secret cart-db does not have (environment variable DB_PASSWORD of container cart)',
       },
     ],
     'fail-env-from': [{ on: pod, message: 'missing' }],
@@ -36,23 +36,27 @@ export default defineContract(check, {
     'fail-volume': [{ on: pod, message: 'missing', text: 'needs Secret cart-db, which does not exist (volume creds)' }],
     'fail-volume-event-without-time': [{ on: pod, message: 'missing' }],
     'fail-volume-key': [
-      {
-        on: pod,
-        message: 'keyMissing',
-        text: 'needs key password, which Secret cart-db does not have (volume creds)',
-      },
+      { on: pod, message: 'keyMissing', text: 'needs key password, which Secret cart-db does not have (volume creds)' },
     ],
     'fail-csi-volume': [{ on: pod, message: 'missing' }],
     'fail-volume-after-reboot': [{ on: pod, message: 'missing' }],
     'fail-projected-volume': [{ on: pod, message: 'missing' }],
     'fail-secret-deleted': [{ on: 'Deployment secret-deleted/cart', message: 'missing' }],
+    'fail-two-keys': [
+      {
+        on: pod,
+        message: 'keyMissing',
+        text: 'needs key password, which Secret cart-db does not have (environment variable DB_PASSWORD of container cart)',
+      },
+      { on: pod, message: 'keyMissing' },
+    ],
   },
   notApplicable: ['na-finished', 'na-deleted', 'na-on-no-node'],
   healthyWithout: {
     'Pod status.(conditions[].status)':
-      'a container that has ended had its volumes, unless the condition takes that back',
-    'Pod status.conditions[].type': 'a container that has ended had its volumes, unless the condition takes that back',
-    'Pod spec.volumes.**': 'what does not refer to the Secret does not need it',
+      'a terminated container had its volumes, unless PodReadyToStartContainers is False',
+    'Pod status.conditions[].type': 'a terminated container had its volumes, unless PodReadyToStartContainers is False',
+    'Pod spec.volumes.**': 'a Pod without the reference does not need the Secret',
     'Pod spec.containers[].volumeMounts.**': 'the kubelet does not set up a volume that no container mounts',
   },
   inconclusive: [
@@ -63,5 +67,7 @@ export default defineContract(check, {
     'inconclusive-other-event',
     'inconclusive-no-status',
     'inconclusive-no-container',
+    'inconclusive-config-map-after-restart',
+    'inconclusive-no-reason',
   ],
 });

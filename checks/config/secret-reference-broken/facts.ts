@@ -39,7 +39,7 @@ interface Progress {
 const settingUp = ['ContainerCreating', 'PodInitializing'];
 
 /**
- * Reads from the status of a Pod how far the kubelet has come. The kubelet first mounts all volumes, then pulls images.
+ * Reads the progress of the kubelet from the Pod status. The kubelet first mounts all volumes, then pulls images.
  * When the kubelet creates a container, it resolves the references in the environment variables.
  * https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#container-states
  */

@@ -9,7 +9,7 @@ const repair =
 
 export default defineCheck({
   version: 1,
-  title: 'Every Secret in a variable has a value that is plain text',
+  title: 'Every Secret value in an environment variable is plain text',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/configuration/secret/#working-with-secrets',
@@ -17,11 +17,11 @@ export default defineCheck({
   ignores: ['being-deleted'],
   reads: [Pod],
   messages: {
-    lineBreak: 'has a line break at the end of {key}, which {user} gets as a variable',
-    binary: 'has no text under {key}, which {user} gets as a variable; the value may lack its base64',
+    lineBreak: 'has a trailing newline in key {key}, which {user} uses as an environment variable',
+    binary: 'has binary data in key {key}, which {user} uses as an environment variable; was it base64-encoded?',
     // A value can look like base64 by chance.
     encodedTwice: {
-      text: 'has base64 within base64 under {key}, which {user} gets as a variable',
+      text: 'has a value that is base64-encoded twice in key {key}, which {user} uses as an environment variable',
       confidence: 'suspected',
     },
   },

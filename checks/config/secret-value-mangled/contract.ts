@@ -2,14 +2,32 @@ import { defineContract } from 'kubefault/testing';
 import check from './check.ts';
 
 export default defineContract(check, {
-  pass: ['pass-plain', 'pass-file', 'pass-lines', 'pass-not-used'],
+  pass: ['pass-plain', 'pass-file', 'pass-lines', 'pass-not-used', 'pass-other-references'],
   fail: {
-    'fail-line-break': [{ on: 'Secret shop/db', message: 'lineBreak' }],
-    'fail-not-encoded': [{ on: 'Secret shop/db', message: 'binary' }],
-    'fail-encoded-twice': [{ on: 'Secret shop/db', message: 'encodedTwice' }],
+    'fail-line-break': [
+      {
+        on: 'Secret shop/db',
+        message: 'lineBreak',
+        text: 'has a trailing newline in key password, which Pod cart-1 uses as an environment variable',
+      },
+    ],
+    'fail-not-encoded': [
+      {
+        on: 'Secret shop/db',
+        message: 'binary',
+        text: 'has binary data in key password, which Pod cart-1 uses as an environment variable; was it base64-encoded?',
+      },
+    ],
+    'fail-encoded-twice': [
+      {
+        on: 'Secret shop/db',
+        message: 'encodedTwice',
+        text: 'has a value that is base64-encoded twice in key password, which Pod cart-1 uses as an environment variable',
+      },
+    ],
   },
   notApplicable: ['na-file'],
   healthyWithout: {
-    'Pod spec.**': 'a Secret that no Pod has in a variable is read as a file',
+    'Pod spec.**': 'a Secret that no Pod uses in an environment variable is read as a file',
   },
 });

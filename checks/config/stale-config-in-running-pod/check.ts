@@ -14,17 +14,17 @@ export default defineCheck({
   grace: '15m',
   messages: {
     stale: {
-      text: 'reads ConfigMap {configMap} only at its start, and the ConfigMap was changed since ({places})',
+      text: 'reads ConfigMap {configMap} only at startup, and the ConfigMap has changed since ({places})',
       confidence: 'suspected',
-      repair: 'kubectl delete pod {object.name} -n {object.namespace}  # or kubectl rollout restart, for all its Pods',
+      repair: 'kubectl delete pod {object.name} -n {object.namespace}  # or kubectl rollout restart, for all replicas',
     },
   },
 
   examine(pod, { cannotTell, get, report, skip }) {
     const { annotations = {}, namespace } = pod.metadata;
-    if (namespace === 'kube-system') return skip('belongs to the cluster');
+    if (namespace === 'kube-system') return skip('is in kube-system');
     // Many Helm charts restart the Pods with this annotation whenever a value changes.
-    if (Object.keys(annotations).some(key => key.startsWith('checksum/'))) return skip('is replaced at each change');
+    if (Object.keys(annotations).some(key => key.startsWith('checksum/'))) return skip('has a checksum annotation');
     const references = readAtStart(pod.spec ?? {});
     if (references.length === 0) return;
     const startOf = new Map(containerStatuses(pod).map(({ name, state }) => [name, state?.running?.startedAt]));
@@ -32,7 +32,7 @@ export default defineCheck({
       const configMap = get(ConfigMap, { namespace, name });
       if (!configMap || configMap.immutable) continue;
       const { creationTimestamp = '', managedFields } = configMap.metadata;
-      if (!managedFields?.length) return cannotTell(`ConfigMap ${name} does not say when it was changed`);
+      if (!managedFields?.length) return cannotTell(`ConfigMap ${name} has no managedFields`);
       const changed = changesOf(configMap);
       const stale = places.flatMap(({ container, place }) => {
         const start = Date.parse(startOf.get(container) ?? '');

@@ -11,23 +11,26 @@ export default defineContract(check, {
     'pass-created-again',
     'pass-immutable',
     'pass-no-config-map',
+    'pass-other-sub-paths',
+    'pass-other-namespace',
   ],
   fail: {
     'fail-variable': [
       {
         on,
         message: 'stale',
-        text: 'reads ConfigMap cart-settings only at its start, and the ConfigMap was changed since (variable GREETING of container cart)',
+        text: 'reads ConfigMap cart-settings only at startup, and the ConfigMap has changed since (environment variable GREETING of container cart)',
       },
     ],
     'fail-all-variables': [{ on, message: 'stale' }],
     'fail-single-file': [{ on, message: 'stale' }],
+    'fail-sub-path-expr': [{ on, message: 'stale' }],
   },
   notApplicable: ['na-checksum', 'na-kube-system', 'na-finished', 'na-being-deleted'],
   inconclusive: ['inconclusive-changed-just-now', 'inconclusive-no-managed-fields'],
   healthyWithout: {
     'Pod spec.**': 'a container that does not refer to the ConfigMap has none of its values',
-    'Pod status.**': 'a container that does not run reads the ConfigMap at its next start',
+    'Pod status.**': 'a container that is not running reads the ConfigMap at its next start',
     'ConfigMap metadata.managedFields[].time': 'the API server writes the time of each change',
   },
 });

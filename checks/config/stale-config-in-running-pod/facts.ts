@@ -5,12 +5,12 @@ import { keyedReferences, lastManaged, perPart, perTemplate, type TemplateSpec }
 interface ReadAtStart {
   readonly configMap: string;
   readonly container: string;
-  /** `variable LOG_LEVEL of container cart` */
+  /** `environment variable LOG_LEVEL of container cart` */
   readonly place: string;
 }
 
 /**
- * The ConfigMaps that containers read at their start: as variables, or as a single file with `subPath`. The kubelet
+ * The ConfigMaps that containers read at startup: as environment variables, or as a file with `subPath`. The kubelet
  * updates the files of all other volumes.
  * https://kubernetes.io/docs/concepts/configuration/configmap/#mounted-configmaps-are-updated-automatically
  */
@@ -24,7 +24,7 @@ export const readAtStart = perTemplate((spec): readonly ReadAtStart[] =>
 
 /** When the values of a ConfigMap were last changed. */
 export const changesOf = perPart(({ metadata }: ConfigMap) =>
-  ['data', 'binaryData'].flatMap(member => lastManaged(metadata, member) ?? []),
+  ['data', 'binaryData'].flatMap(field => lastManaged(metadata, field) ?? []),
 );
 
 const hasSubPath = (

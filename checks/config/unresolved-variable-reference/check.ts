@@ -4,7 +4,7 @@ import { definitionOf, variablesUsed } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'Every variable in a command or its arguments is defined for its container',
+  title: 'Every environment variable that command or args refer to is defined',
   severity: 'medium',
   profile: 'workloads',
   reference:
@@ -13,9 +13,9 @@ export default defineCheck({
   ignores: ['finished', 'being-deleted'],
   reads: [ConfigMap, Service],
   since: { written: 'spec' },
-  messages: { undefined: 'container {container} gets the text $({variable}), because it has no such variable' },
+  messages: { undefined: 'container {container} has an unexpanded $({variable}): no such environment variable' },
   repair:
-    'kubectl edit {object}  # define {variable} under env of container {container}, or write $$({variable}) if the text is meant',
+    'kubectl edit {object}  # define {variable} under env of container {container}, or write $$({variable}) for the literal text',
   causedBy: { 'config/configmap-reference-broken': 'same-object' },
 
   examine(object, { cannotTell, get, list, report, skip }) {

@@ -11,14 +11,11 @@ export default defineContract(check, {
     'pass-shell-variables',
     'pass-from-config-map',
     'pass-of-service',
+    'pass-each-shell',
   ],
   fail: {
     'fail-argument': [
-      {
-        on,
-        message: 'undefined',
-        text: 'container cart gets the text $(PORT), because it has no such variable',
-      },
+      { on, message: 'undefined', text: 'container cart has an unexpanded $(PORT): no such environment variable' },
     ],
     'fail-lower-case': [{ on, message: 'undefined' }],
     'fail-script': [{ on, message: 'undefined' }],
@@ -27,14 +24,18 @@ export default defineContract(check, {
     'fail-variable-of-other-container': [{ on, message: 'undefined' }],
     'fail-without-service-links': [{ on, message: 'undefined' }],
     'fail-deployment-without-pods': [{ on: 'Deployment shop/cart', message: 'undefined' }],
+    'fail-not-of-service': [
+      { on, message: 'undefined' },
+      { on, message: 'undefined' },
+    ],
   },
   notApplicable: ['na-being-deleted', 'na-deployment-at-zero'],
   inconclusive: ['inconclusive-secret', 'inconclusive-no-container'],
   healthyWithout: {
-    '* **.containers[].(command[])': 'a container without arguments refers to no variable',
-    '* **.containers[].(args[])': 'a container without arguments refers to no variable',
-    'Pod spec.containers[].envFrom[].prefix': 'without a prefix, the keys are the names of the variables',
-    'Pod spec.containers[]': 'a container that does not exist needs no variable',
-    'Pod spec.enableServiceLinks': 'by default, a container has the variables of all Services',
+    '* **.containers[].(command[])': 'a container without arguments refers to no environment variable',
+    '* **.containers[].(args[])': 'a container without arguments refers to no environment variable',
+    'Pod spec.containers[].envFrom[].prefix': 'without a prefix, the keys are the names of the environment variables',
+    'Pod spec.containers[]': 'a container that does not exist needs no environment variable',
+    'Pod spec.enableServiceLinks': 'by default, a container has the environment variables of all Services',
   },
 });

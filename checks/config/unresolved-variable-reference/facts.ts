@@ -3,7 +3,7 @@ import { perTemplate, type TemplateContainer } from 'kubefault/sdk';
 /** Matches a shell. In a script, `$(date)` means the output of a command. */
 const shell = /(?:^|[\\/])(?:(?:ba|da|a|k|z)?sh|pwsh|powershell)(?:\.exe)?$/i;
 
-/** The variables in the commands and arguments of a Pod spec, each with its container. */
+/** The environment variables in the commands and arguments of a Pod spec, each with its container. */
 export const variablesUsed = perTemplate(({ containers = [], initContainers = [] }) =>
   [...initContainers, ...containers].flatMap(container =>
     variablesInArguments(container).map(variable => ({ container, variable })),
@@ -31,11 +31,11 @@ function variablesInArguments({ command = [], args = [] }: TemplateContainer): r
 interface Surroundings {
   /** The keys of a ConfigMap. Empty: the ConfigMap does not exist. */
   readonly keysOf: (configMap: string) => readonly string[];
-  /** The Services for which the kubelet defines variables, beside the Service `kubernetes`. */
+  /** The Services for which the kubelet defines environment variables, besides the Service `kubernetes`. */
   readonly services: () => readonly string[];
 }
 
-/** Is the variable defined for the container? `unknown`: a Secret may define it, and Secrets are not read. */
+/** Does the container have the environment variable? `unknown`: a Secret may define it, and Secrets are not read. */
 export function definitionOf(
   variable: string,
   { env = [], envFrom = [] }: TemplateContainer,
@@ -53,7 +53,7 @@ export function definitionOf(
 }
 
 /**
- * Does the kubelet define the variable for one of these Services? Examples: `CART_SERVICE_HOST`, `CART_PORT_80_TCP_ADDR`.
+ * Does a Service define the environment variable? Examples: `CART_SERVICE_HOST`, `CART_PORT_80_TCP_ADDR`.
  * https://kubernetes.io/docs/concepts/services-networking/service/#environment-variables
  */
 const isOfService = (variable: string, services: readonly string[]): boolean =>
