@@ -18,15 +18,15 @@ export default defineCheck({
   ignores: ['being-deleted'],
   reads: [Pod],
   messages: {
-    untainted: 'belongs to the control plane, has no taint {key}, and runs {count} of other workloads: {pods}',
+    untainted: 'is a control plane Node without the taint {key}, and runs {count} of ordinary workloads: {pods}',
   },
   repair: `kubectl taint node {object.name} ${key}=:NoSchedule  # then delete the Pods, so that they move to workers`,
 
   examine(node, { cannotTell, list, report, settings, skip }) {
     const version = node.status?.nodeInfo?.kubeletVersion;
-    if (!isControlPlaneNode(node)) return skip('is no control plane Node');
+    if (!isControlPlaneNode(node)) return skip('is not a control plane Node');
     if (list(Node).every(isControlPlaneNode)) return skip('belongs to a cluster without workers');
-    if (!version) return cannotTell('does not name its version, which tells how it was installed');
+    if (!version) return cannotTell('reports no kubelet version, so its distribution is unknown');
     if (isAlsoWorker(node)) return skip('is a worker as well');
     if ((node.spec?.taints ?? []).some(taint => taint.effect !== 'PreferNoSchedule')) return;
     const taint = { key, effect: 'NoSchedule' };

@@ -8,14 +8,16 @@ export default defineContract(check, {
       {
         on: 'Node cp-1',
         message: 'untainted',
-        text: 'belongs to the control plane, has no taint node-role.kubernetes.io/control-plane, and runs 1 Pod of other workloads: shop/cart',
+        text: 'is a control plane Node without the taint node-role.kubernetes.io/control-plane, and runs 1 Pod of ordinary workloads: shop/cart',
       },
     ],
+    'fail-prefer-no-schedule': [{ on: 'Node cp-1', message: 'untainted' }],
   },
   notApplicable: ['na-no-workers', 'na-k3s', 'na-openshift', 'na-being-deleted'],
   inconclusive: ['inconclusive-no-version'],
   healthyWithout: {
     'Node metadata.labels.**': 'a Node without the label is a worker',
-    'Pod spec.nodeName': 'a Pod that is on no Node does no harm',
+    'Node spec.taints[].effect': 'the API server rejects a taint without an effect',
+    'Pod spec.nodeName': 'an unscheduled Pod does no harm',
   },
 });

@@ -14,7 +14,7 @@ import {
 
 export default defineCheck({
   version: 1,
-  title: 'No DaemonSet has a Pod on a Node whose taints it does not tolerate',
+  title: 'No DaemonSet has a misscheduled Pod on a Node with an untolerated taint',
   severity: 'low',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/#taints-and-tolerations',
@@ -22,7 +22,7 @@ export default defineCheck({
   ignores: ['being-deleted'],
   reads: [Pod, Node],
   grace: '10m',
-  messages: { misplaced: 'still has a Pod on {nodes} whose taint it does not tolerate: {taints}' },
+  messages: { misplaced: 'is misscheduled on {nodes} with an untolerated taint: {taints}' },
   repair: 'kubectl delete pod {pod} -n {object.namespace}  # or let the DaemonSet tolerate {taint}',
 
   examine(set, { get, list, report }) {
@@ -33,7 +33,7 @@ export default defineCheck({
     const pods = list(Pod, { namespace: metadata.namespace, owner: toRef(set) }).filter(isLive);
     const misplaced = pods.flatMap(pod => {
       const node = get(Node, { name: pod.spec?.nodeName ?? '' });
-      // While a Node is not Ready, the controller also counts its Pods as misplaced.
+      // While a Node is NotReady, the controller also counts its Pods as misscheduled.
       const taints = node ? untolerated(template, node).filter(taint => !isTaintOfCondition(taint)) : [];
       return node && taints.length > 0 ? [{ pod, node, taints }] : [];
     });

@@ -2,16 +2,16 @@ import { defineContract } from 'kubefault/testing';
 import check from './check.ts';
 
 const on = 'DaemonSet shop/agent';
-const noTaint = 'a Node without the taint takes the Pod';
+const noTaint = 'a Node without the taint accepts the Pod';
 
 export default defineContract(check, {
-  pass: ['pass-none', 'pass-node-not-ready', 'pass-tolerated'],
+  pass: ['pass-none', 'pass-node-not-ready', 'pass-tolerated', 'pass-not-counted-yet', 'pass-pod-terminating'],
   fail: {
     'fail-node-tainted': [
       {
         on,
         message: 'misplaced',
-        text: 'still has a Pod on 1 Node whose taint it does not tolerate: dedicated=db:NoSchedule',
+        text: 'is misscheduled on 1 Node with an untolerated taint: dedicated=db:NoSchedule',
       },
     ],
     'fail-toleration-removed': [{ on, message: 'misplaced' }],
@@ -23,6 +23,6 @@ export default defineContract(check, {
     'DaemonSet status.numberMisscheduled': 'the controller leaves the number out only before its first status',
     'DaemonSet status': 'a new DaemonSet has no Pods',
     'Node spec.taints.**': noTaint,
-    'Pod spec.nodeName': 'a Pod that waits for a Node is on none',
+    'Pod spec.nodeName': 'an unscheduled Pod cannot be misscheduled',
   },
 });

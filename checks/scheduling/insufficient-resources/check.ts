@@ -1,10 +1,10 @@
 import { Node, Pod } from 'kubefault/resources';
 import { candidates, defineCheck, formatShortages, notWaiting, plural, toRef, unscheduledSince } from 'kubefault/sdk';
-import { byShortage, largestRequest, linesOfRoom } from './facts.ts';
+import { byShortage, largestRequest, linesOfResources } from './facts.ts';
 
 export default defineCheck({
   version: 2,
-  title: 'Every unscheduled Pod finds room on some Node that takes it',
+  title: 'No Pod is unschedulable because of insufficient CPU, memory or other resources',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#troubleshooting',
@@ -13,11 +13,11 @@ export default defineCheck({
   grace: '2m',
   messages: {
     full: {
-      text: 'finds no room on {nodes} that it may run on; {closest} comes closest, and lacks {shortages}',
+      text: 'is unschedulable on {nodes} that it may run on; the best fit {closest} has insufficient resources: {shortages}',
       repair: 'kubectl set resources {object} -c {container} --requests={resource}=VALUE  # or add a Node',
     },
     neverFits: {
-      text: 'fits on no Node, however empty; {largest} comes closest, and is too small for {shortages}',
+      text: 'is unschedulable even on an empty Node; the best fit {largest} has insufficient resources: {shortages}',
       repair:
         'kubectl set resources {object} -c {container} --requests={resource}=VALUE  # or add a Node with more {resource}',
     },
@@ -36,10 +36,10 @@ export default defineCheck({
     const all = derive(candidates).for(pod);
     const open = all.filter(({ taints }) => taints.length === 0);
     const [closest] = open.toSorted(byShortage(({ lacks }) => lacks));
-    if (!closest) return skip('no Node that its node selector, affinity and tolerations allow');
+    if (!closest) return skip('no Node matches its nodeSelector, node affinity and tolerations');
     const [fromElsewhere] = closest.fromElsewhere;
     if (closest.lacks.length === 0)
-      return fromElsewhere ? skip(`asks for ${fromElsewhere}, which does not come from Nodes`) : undefined;
+      return fromElsewhere ? skip(`requests ${fromElsewhere}, which Nodes do not provide`) : undefined;
     const since = unscheduledSince(pod);
     const [largest] = all.toSorted(byShortage(({ tooSmall }) => tooSmall));
     const isKnown = all.every(({ node }) => node.status?.allocatable);
@@ -48,7 +48,7 @@ export default defineCheck({
       const data = { shortages, largest: largest.node.metadata.name, ...largestRequest(pod, largest.tooSmall) };
       return report('neverFits', data, { since });
     }
-    // These Nodes have enough room. But their taints keep the Pod away, or they take no further Pods.
+    // These Nodes have enough resources, but have an untolerated taint or have reached their Pod limit.
     const hasRoom = ({ lacks }: (typeof all)[number]): boolean => lacks.every(({ resource }) => resource === 'pods');
     const related = all.filter(hasRoom).map(({ node }) => toRef(node));
     const [nodes, shortages] = [plural(open.length, 'Node'), formatShortages(closest.lacks, 'free')];
@@ -56,5 +56,5 @@ export default defineCheck({
     report('full', data, { since, related });
   },
 
-  evidence: (pod, { derive, list }) => linesOfRoom(pod, derive(candidates).for(pod), list),
+  evidence: (pod, { derive, list }) => linesOfResources(pod, derive(candidates).for(pod), list),
 });

@@ -39,10 +39,10 @@ export function largestRequest(
 }
 
 /** The evidence lists at most this many Nodes, and at most this many Pods. */
-const most = 5;
+const maxListed = 5;
 
 /** Lines of evidence: the requests of a Pod, the shortages of the closest Nodes, and the largest requests there. */
-export function linesOfRoom(
+export function linesOfResources(
   pod: Pod,
   candidates: readonly Candidate[],
   list: Reader<typeof Pod>['list'],
@@ -51,22 +51,22 @@ export function linesOfRoom(
   const closest = sorted.find(({ taints, lacks }) => taints.length === 0 && lacks.length > 0);
   const scarce = closest?.lacks[0]?.resource ?? 'cpu';
   const onClosest = list(Pod, { node: closest?.node.metadata.name ?? '' }).filter(other => !isFinished(other));
-  const askers = onClosest
+  const requesters = onClosest
     .map(other => ({ other, amount: podRequests(other).get(scarce) ?? 0n }))
     .toSorted((a, b) => (a.amount < b.amount ? 1 : a.amount > b.amount ? -1 : 0));
   return [
-    `it asks for ${formatAmounts(podRequests(pod))}`,
-    ...sorted.slice(0, most).map(({ node, taints, lacks }) => {
+    `the Pod requests ${formatAmounts(podRequests(pod))}`,
+    ...sorted.slice(0, maxListed).map(({ node, taints, lacks }) => {
       const why = [formatShortages(lacks, 'free'), taints.map(formatTaint).join(', ')]
         .filter(Boolean)
         .join('; tainted ');
       return `${node.metadata.name}: ${why}`;
     }),
-    ...askers
-      .slice(0, most)
+    ...requesters
+      .slice(0, maxListed)
       .map(
         ({ other, amount }) =>
-          `on ${closest?.node.metadata.name}: ${formatRef(toRef(other))} asks for ${formatAmounts(new Map([[scarce, amount]]))}`,
+          `on ${closest?.node.metadata.name}: ${formatRef(toRef(other))} requests ${formatAmounts(new Map([[scarce, amount]]))}`,
       ),
   ];
 }

@@ -22,7 +22,7 @@ const suits = (pod: Pod, node: Node): boolean =>
 
 export default defineCheck({
   version: 1,
-  title: 'No workload looks for control plane Nodes by the label or taint that Kubernetes v1.24 removed',
+  title: 'No workload targets control plane Nodes by the label or taint that Kubernetes v1.24 removed',
   severity: 'low',
   profile: 'workloads',
   reference:
@@ -32,21 +32,21 @@ export default defineCheck({
   reads: [Node],
   messages: {
     nowhere: {
-      text: `can run on no Node, because it names ${removed}; with ${current} it could run on {nodes}`,
+      text: `cannot run on any Node, because it uses ${removed}; with ${current} it could run on {nodes}`,
       severity: 'high',
     },
     misses: `does not run on {nodes}, because it tolerates ${removed} and not ${current}`,
   },
-  repair: `kubectl edit {object}  # write ${current} in place of ${removed}`,
+  repair: `kubectl edit {object}  # replace ${removed} with ${current}`,
 
   examine(object, { cannotTell, list, report, skip }) {
     const made = madeByOther(object);
     if (made) return skip(made);
-    // A DaemonSet that suits no Node wants no Pods. That can be the fault.
-    if (object.kind !== 'Pod' && object.kind !== 'DaemonSet' && !wantsPods(object)) return skip('wants no Pods');
+    // A DaemonSet that matches no Node has no desired Pods. That can be the fault.
+    if (object.kind !== 'Pod' && object.kind !== 'DaemonSet' && !wantsPods(object)) return skip('needs no Pods');
     const { metadata } = object;
     const spec = podSpecOf(object);
-    if (!spec) return cannotTell('has no template for its Pods');
+    if (!spec) return cannotTell('has no Pod template');
     const pod: Pod =
       object.kind === 'DaemonSet' ? podOfDaemonSet(object) : { kind: 'Pod', apiVersion: 'v1', metadata, spec };
     const { affinity, nodeSelector, tolerations } = pod.spec ?? {};

@@ -8,7 +8,7 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/console',
         message: 'nowhere',
-        text: 'can run on no Node, because it names node-role.kubernetes.io/master; with node-role.kubernetes.io/control-plane it could run on cp-1',
+        text: 'cannot run on any Node, because it uses node-role.kubernetes.io/master; with node-role.kubernetes.io/control-plane it could run on cp-1',
       },
     ],
     'fail-affinity': [{ on: 'Pod shop/console', message: 'nowhere' }],
@@ -21,13 +21,13 @@ export default defineContract(check, {
     ],
     'fail-daemonset-selector': [{ on: 'DaemonSet shop/agent', message: 'nowhere' }],
   },
-  notApplicable: ['na-made-by-others', 'na-scaled-to-zero', 'na-finished'],
+  notApplicable: ['na-made-by-others', 'na-scaled-to-zero', 'na-finished', 'na-being-deleted'],
   inconclusive: ['inconclusive-no-template'],
   healthyWithout: {
     '* **.nodeSelector.**': 'a workload that does not name the old key does not depend on it',
     '* **.affinity.**': 'a workload that does not name the old key does not depend on it',
     '* **.tolerations.**': 'a workload that does not name the old key does not depend on it',
-    'Node metadata.labels.**': 'the new key has to lead to a Node',
+    'Node metadata.labels.**': 'the new key must match a Node',
     'Node spec.taints.**': 'the taint keeps the Pods away',
   },
 });

@@ -4,7 +4,7 @@ import { countReasons, refusalOf } from './facts.ts';
 
 export default defineCheck({
   version: 2,
-  title: 'A Node takes ordinary Pods',
+  title: 'A Node is schedulable for ordinary Pods',
   severity: 'critical',
   profile: 'platform',
   reference: 'https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/',
@@ -12,7 +12,7 @@ export default defineCheck({
   reads: [Node],
   enriches: [Pod],
   options: {
-    minSchedulable: { description: 'Nodes needed that take ordinary Pods', type: 'integer', minimum: 1, default: 1 },
+    minSchedulable: { description: 'Minimum number of schedulable Nodes', type: 'integer', minimum: 1, default: 1 },
     ignoreTaints: {
       description: 'Taints that ordinary Pods of this cluster tolerate, as key or key=value',
       type: 'array',
@@ -23,12 +23,12 @@ export default defineCheck({
   messages: {
     noNode: {
       text: 'has no Node',
-      repair: 'Add a Node. With kubeadm, this prints the command for it: kubeadm token create --print-join-command',
+      repair: 'Add a Node. With kubeadm, print the join command: kubeadm token create --print-join-command',
     },
-    none: 'has no Node that takes ordinary Pods: {reasons}',
-    tooFew: 'has only {open} of the {wanted} Nodes that are to take ordinary Pods: {reasons}',
+    none: 'has no schedulable Node for ordinary Pods: {reasons}',
+    tooFew: 'has only {open} of {wanted} required schedulable Nodes: {reasons}',
   },
-  repair: 'kubectl uncordon {node}  # if it is tainted: kubectl taint nodes {node} {taint}-',
+  repair: 'kubectl uncordon {node}  # if the Node is tainted: kubectl taint nodes {node} {taint}-',
   causedBy: {
     'node/cloud-provider-uninitialized': 'related',
     'node/not-ready': 'related',
@@ -45,17 +45,17 @@ export default defineCheck({
     const nodes = list(Node);
     const refusing = nodes.flatMap(node => refusalOf(node, options.ignoreTaints) ?? []);
     const open = nodes.length - refusing.length;
-    if (nodes.length === 0) report('noNode', {});
-    if (open >= options.minSchedulable || nodes.length === 0) return;
-    const reasons = countReasons(refusing) || 'there are no more';
-    // The problem began when the last of these Nodes stopped taking Pods.
+    if (nodes.length === 0) return report('noNode', {});
+    if (open >= options.minSchedulable) return;
+    const reasons = countReasons(refusing) || 'no other Node exists';
+    // The problem began when the last of these Nodes became unschedulable.
     const since = refusing.length > 0 ? later(...refusing.map(({ since }) => since)) : undefined;
-    const mendable = refusing.filter(({ isOfCondition }) => isOfCondition);
-    const mayPass = open + refusing.filter(refusal => refusal.mayPass).length >= options.minSchedulable;
+    const repairable = refusing.filter(({ isOfCondition }) => isOfCondition);
+    const mayRecover = open + refusing.filter(refusal => refusal.mayRecover).length >= options.minSchedulable;
     // The check node/cloud-provider-uninitialized names the cause, and has the same grace.
-    const at = { since, grace: mayPass ? '5m' : '0s', related: mendable.map(({ node }) => toRef(node)) } as const;
+    const at = { since, grace: mayRecover ? '5m' : '0s', related: repairable.map(({ node }) => toRef(node)) } as const;
     // Prefer a worker that a person has cordoned or tainted.
-    const closed = refusing.find(({ node, mayPass }) => !mayPass && !isControlPlaneNode(node)) ?? refusing[0];
+    const closed = refusing.find(({ node, mayRecover }) => !mayRecover && !isControlPlaneNode(node)) ?? refusing[0];
     const { node, taint = 'TAINT' } = closed ?? {};
     const data = { reasons, node: node?.metadata.name ?? 'NODE', taint };
     if (open === 0) report('none', data, at);
@@ -65,6 +65,6 @@ export default defineCheck({
   *evidence(_, { list }) {
     const refusing = list(Node).flatMap(node => refusalOf(node) ?? []);
     yield* refusing.slice(0, 10).map(({ node, reason }) => `${node.metadata.name} ${reason}`);
-    yield `${plural(list(Pod).filter(pod => notWaiting(pod) === undefined).length, 'Pod')} without a Node`;
+    yield plural(list(Pod).filter(pod => notWaiting(pod) === undefined).length, 'unscheduled Pod');
   },
 });

@@ -13,15 +13,23 @@ export default defineContract(check, {
     'pass-uncordoned-just-now',
     'pass-taint-that-all-pods-tolerate',
   ],
-  inconclusive: ['inconclusive-kubelet-restarted-just-now'],
+  inconclusive: ['inconclusive-kubelet-restarted-just-now', 'inconclusive-disk-pressure'],
   fail: {
-    'fail-all-cordoned': [{ on, message: 'none', text: 'has no Node that takes ordinary Pods: 2 cordoned' }],
+    'fail-all-cordoned': [{ on, message: 'none', text: 'has no schedulable Node for ordinary Pods: 2 cordoned' }],
     'fail-cordoned-without-taint': [{ on, message: 'none' }],
     'fail-each-its-own-reason': [
       {
         on,
         message: 'none',
-        text: 'has no Node that takes ordinary Pods: 1 tainted node-role.kubernetes.io/control-plane:NoSchedule; 2 not Ready; 1 tainted dedicated=db:NoExecute; 1 cordoned',
+        text: 'has no schedulable Node for ordinary Pods: 1 tainted node-role.kubernetes.io/control-plane:NoSchedule; 2 NotReady; 1 tainted dedicated=db:NoExecute; 1 cordoned',
+        evidence: [
+          'cp-1 tainted node-role.kubernetes.io/control-plane:NoSchedule',
+          'worker-1 NotReady',
+          'worker-2 NotReady',
+          'worker-3 tainted dedicated=db:NoExecute',
+          'worker-4 cordoned',
+          '0 unscheduled Pods',
+        ],
       },
     ],
     'fail-control-plane-alone': [{ on, message: 'none' }],
@@ -30,15 +38,14 @@ export default defineContract(check, {
     'fail-other-value': [{ on, message: 'none' }],
     'fail-cordon-is-never-tolerated': [{ on, message: 'none' }],
     'fail-no-node': [{ on, message: 'noNode', text: 'has no Node' }],
-    'fail-too-few': [
-      {
-        on,
-        message: 'tooFew',
-        text: 'has only 1 of the 2 Nodes that are to take ordinary Pods: 1 cordoned',
-      },
-    ],
+    'fail-too-few': [{ on, message: 'tooFew', text: 'has only 1 of 2 required schedulable Nodes: 1 cordoned' }],
     'fail-too-few-at-all': [{ on, message: 'tooFew' }],
     'fail-all-workers-tainted': [{ on: 'Cluster cluster', message: 'none' }],
+    'fail-not-ready-without-taint': [{ on, message: 'none' }],
+    'fail-cordoned-and-rebooting': [
+      { on, message: 'none', text: 'has no schedulable Node for ordinary Pods: 1 NotReady, cordoned' },
+    ],
+    'fail-not-ready-without-time': [{ on, message: 'none' }],
   },
   options: {
     'pass-taint-tolerated': { ignoreTaints: ['dedicated'] },
@@ -49,7 +56,7 @@ export default defineContract(check, {
     'fail-too-few-at-all': { minSchedulable: 2 },
   },
   healthyWithout: {
-    'Node spec.taints.**': 'a Node without the taint takes Pods',
-    'Node spec.unschedulable': 'a Node that is not cordoned takes Pods',
+    'Node spec.taints.**': 'a Node without the taint accepts Pods',
+    'Node spec.unschedulable': 'a Node that is not cordoned accepts Pods',
   },
 });

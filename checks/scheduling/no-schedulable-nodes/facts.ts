@@ -3,6 +3,7 @@ import {
   condition,
   earliest,
   formatTaint,
+  isReady,
   isTaintOfCondition,
   isToleratedByDefault,
   lastWritten,
@@ -13,39 +14,38 @@ import {
 const cordon = 'node.kubernetes.io/unschedulable';
 const unready = /^node\.kubernetes\.io\/(not-ready|unreachable)$/;
 
-/** Why a Node takes no ordinary Pods. */
+/** Why a Node accepts no ordinary Pods. */
 interface Refusal {
   readonly node: Node;
-  /** Continues after the name of a Node or a number of Nodes: `not Ready, cordoned`. */
+  /** Continues after the name of a Node or a number of Nodes: `NotReady, cordoned`. */
   readonly reason: string;
-  /** When the Node stopped taking Pods (RFC 3339). If a taint has no time, the last write to the spec counts. */
+  /** When the Node became unschedulable (RFC 3339). If a taint has no time, the last write to the spec counts. */
   readonly since: string | undefined;
-  /** Would the Node take ordinary Pods again if its condition were repaired, or if its cordon were removed? */
+  /** Would the Node accept ordinary Pods again if its condition were repaired, or if its cordon were removed? */
   readonly isOfCondition: boolean;
   /** Can the Node recover without help, for example after a restart of its kubelet? */
-  readonly mayPass: boolean;
+  readonly mayRecover: boolean;
   /** A taint that a person can remove, as kubectl writes it. Undefined: the Node has no such taint. */
   readonly taint: string | undefined;
 }
 
 /**
- * Finds out why a Node takes no ordinary Pods. Undefined: the Node is Ready and not cordoned, and ordinary Pods
+ * Finds out why a Node accepts no ordinary Pods. Undefined: the Node is Ready and not cordoned, and ordinary Pods
  * tolerate all its taints. `tolerated` lists further taints that ordinary Pods tolerate, as `key` or `key=value`.
  */
 export function refusalOf(node: Node, tolerated: readonly string[] = []): Refusal | undefined {
-  const ready = condition(node, 'Ready');
   const written = lastWritten(node.metadata, 'spec');
   const taints = repellingTaints(node).filter(taint => taint.key === cordon || !isTolerated(taint, tolerated));
-  // Other reasons already name a cordon and a Node that is not Ready. So skip the taints for these states.
+  // Other reasons already name a cordon and a Node that is NotReady. So skip the taints for these states.
   const own = taints.filter(({ key = '' }) => key !== cordon && !unready.test(key));
   const reasons = [
-    ...(ready?.status === 'True' ? [] : ['not Ready']),
+    ...(isReady(node) ? [] : ['NotReady']),
     ...(taints.some(({ key }) => key === cordon) ? ['cordoned'] : []),
     ...(own.length > 0 ? [`tainted ${own.map(formatTaint).join(', ')}`] : []),
   ];
   if (reasons.length === 0 && taints.length === 0) return undefined;
   const times = [
-    ...(ready?.status === 'True' ? [] : [ready?.lastTransitionTime]),
+    ...(isReady(node) ? [] : [condition(node, 'Ready')?.lastTransitionTime]),
     ...taints.map(({ timeAdded }) => timeAdded ?? written),
   ].filter(time => time !== undefined);
   return {
@@ -53,7 +53,7 @@ export function refusalOf(node: Node, tolerated: readonly string[] = []): Refusa
     reason: reasons.join(', ') || `tainted ${taints.map(formatTaint).join(', ')}`,
     since: earliest(times),
     isOfCondition: taints.every(isTaintOfCondition),
-    mayPass: taints.every(taint => isTaintOfCondition(taint) && taint.key !== cordon),
+    mayRecover: taints.every(taint => isTaintOfCondition(taint) && taint.key !== cordon),
     taint: own.filter(taint => !isTaintOfCondition(taint)).map(formatTaint)[0],
   };
 }
@@ -63,7 +63,7 @@ function isTolerated(taint: Taint, tolerated: readonly string[]): boolean {
   return isToleratedByDefault(taint) || tolerated.includes(key) || tolerated.includes(`${key}=${value}`);
 }
 
-/** Counts the Nodes for each reason: `2 not Ready; 1 cordoned`. */
+/** Counts the Nodes for each reason: `2 NotReady; 1 cordoned`. */
 export function countReasons(refusals: readonly Refusal[]): string {
   const counts = new Map<string, number>();
   for (const { reason } of refusals) counts.set(reason, (counts.get(reason) ?? 0) + 1);

@@ -1,6 +1,6 @@
 import { Node, Pod } from 'kubefault/resources';
 import { defineCheck, excerpt, notWaiting, schedulable, toRef, unscheduledSince } from 'kubefault/sdk';
-import { closestNodes, deprecatedLabels, formatWishes, lineOfNode, missingLabel, wishesOf } from './facts.ts';
+import { closestNodes, deprecatedLabels, formatTerms, lineOfNode, missingLabel, requirementsOf } from './facts.ts';
 
 /** Labels that a cloud controller manager sets on a Node. */
 const ofCloud =
@@ -8,7 +8,7 @@ const ofCloud =
 
 export default defineCheck({
   version: 1,
-  title: 'Every unscheduled Pod asks for labels that some Node has',
+  title: 'Every unscheduled Pod has a nodeSelector and node affinity that match some Node',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/',
@@ -17,7 +17,7 @@ export default defineCheck({
   grace: '2m',
   options: {
     deprecatedLabels: {
-      description: 'Labels that are marked as deprecated where a Pod asks for them',
+      description: 'Labels that findings mark as deprecated',
       type: 'array',
       items: { type: 'string' },
       default: deprecatedLabels,
@@ -25,8 +25,8 @@ export default defineCheck({
   },
   messages: {
     noMatch: {
-      text: 'matches no Node of {nodes}: it asks for {wishes}',
-      repair: 'kubectl edit {object}  # correct its node selector. Or: kubectl label nodes NODE {label}',
+      text: 'is unschedulable: 0/{nodes} Nodes match its nodeSelector and node affinity: {wishes}',
+      repair: 'kubectl edit {object}  # correct nodeSelector or nodeAffinity. Or: kubectl label nodes NODE {label}',
     },
   },
   causedBy: {
@@ -38,14 +38,14 @@ export default defineCheck({
   examine(pod, { derive, options, report, skip }) {
     const reason = notWaiting(pod);
     if (reason) return skip(reason);
-    if (wishesOf(pod).length === 0) return skip('asks for no particular Node');
+    if (requirementsOf(pod).length === 0) return skip('has no nodeSelector or required node affinity');
     const { nodes, suitableFor } = derive(schedulable);
     if (suitableFor(pod).length > 0) return;
     const near = derive(closestNodes).to(pod);
     const data = {
       nodes: nodes.length,
-      wishes: excerpt(formatWishes(pod, options.deprecatedLabels), 300),
-      label: missingLabel(near[0]?.unmet[0] ?? wishesOf(pod)[0]?.[0]),
+      wishes: excerpt(formatTerms(pod, options.deprecatedLabels), 300),
+      label: missingLabel(near[0]?.unmet[0] ?? requirementsOf(pod)[0]?.[0]),
     };
     const lacksCloud = near.some(({ unmet }) => unmet.every(({ key }) => ofCloud.test(key)));
     const notCausedBy = lacksCloud ? [] : ['node/cloud-provider-uninitialized'];

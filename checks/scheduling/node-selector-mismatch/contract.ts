@@ -12,33 +12,51 @@ export default defineContract(check, {
     'pass-by-name',
   ],
   fail: {
-    'fail-label-missing': [{ on, message: 'noMatch', text: 'matches no Node of 2: it asks for disk=ssd' }],
+    'fail-label-missing': [
+      {
+        on,
+        message: 'noMatch',
+        text: 'is unschedulable: 0/2 Nodes match its nodeSelector and node affinity: disk=ssd',
+        evidence: ['worker-1 has no label disk', 'worker-2 has no label disk'],
+      },
+    ],
     'fail-of-deployment': [{ on: 'Deployment shop/web', message: 'noMatch' }],
     'fail-other-value': [{ on, message: 'noMatch' }],
     'fail-expressions-hold-together': [
       {
         on,
         message: 'noMatch',
-        text: 'matches no Node of 2: it asks for disk in (ssd, nvme) and a label zone, or cores > (32)',
+        text: 'is unschedulable: 0/2 Nodes match its nodeSelector and node affinity: disk in (ssd, nvme) and a label zone, or cores > (32)',
+        evidence: ['worker-1 has no label zone', 'worker-2 has no label disk'],
       },
     ],
     'fail-selector-and-affinity': [{ on, message: 'noMatch' }],
-    'fail-empty-term': [{ on, message: 'noMatch' }],
+    'fail-empty-term': [
+      { on, message: 'noMatch', evidence: ['worker-1 has the required labels, but the node affinity matches nothing'] },
+    ],
     'fail-label-of-old': [
       {
         on,
         message: 'noMatch',
-        text: 'matches no Node of 1: it asks for node-role.kubernetes.io/master= (deprecated)',
+        text: 'is unschedulable: 0/1 Nodes match its nodeSelector and node affinity: node-role.kubernetes.io/master= (deprecated)',
       },
     ],
-    'fail-node-gone': [{ on, message: 'noMatch', text: 'matches no Node of 1: it asks for metadata.name=worker-9' }],
+    'fail-node-gone': [
+      {
+        on,
+        message: 'noMatch',
+        text: 'is unschedulable: 0/1 Nodes match its nodeSelector and node affinity: metadata.name=worker-9',
+        evidence: ['worker-1 has another name'],
+      },
+    ],
     'fail-no-node': [{ on, message: 'noMatch' }],
     'fail-node-label-missing': [{ on: 'Deployment node-label-missing/db', message: 'noMatch' }],
+    'fail-no-term': [{ on, message: 'noMatch' }],
   },
   notApplicable: ['na-no-wish', 'na-preference', 'na-scheduled-by-name', 'na-gated', 'na-deleted', 'na-finished'],
-  inconclusive: ['inconclusive-a-minute', 'inconclusive-not-looked-at'],
+  inconclusive: ['inconclusive-within-grace', 'inconclusive-not-looked-at'],
   healthyWithout: {
-    'Pod spec.nodeSelector.**': 'a Pod that asks for nothing may run on every Node',
-    'Pod spec.affinity.**': 'a Pod that asks for nothing may run on every Node',
+    'Pod spec.nodeSelector.**': 'a Pod without requirements may run on every Node',
+    'Pod spec.affinity.**': 'a Pod without requirements may run on every Node',
   },
 });

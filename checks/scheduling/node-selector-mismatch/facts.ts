@@ -2,7 +2,7 @@ import { Node, type Pod } from 'kubefault/resources';
 import { groupBy, matchesNodeSelector, type Reader } from 'kubefault/sdk';
 
 /** A requirement that a Pod has for its Node. */
-interface Wish {
+interface Requirement {
   readonly key: string;
   readonly operator: string;
   readonly values: readonly string[];
@@ -10,12 +10,12 @@ interface Wish {
   readonly isField: boolean;
 }
 
-type Requirement = {
+type Expression = {
   readonly key?: string | undefined;
   readonly operator?: string | undefined;
   readonly values?: readonly string[] | undefined;
 };
-const wish = ({ key = '', operator = '', values = [] }: Requirement, isField: boolean): Wish => ({
+const toRequirement = ({ key = '', operator = '', values = [] }: Expression, isField: boolean): Requirement => ({
   key,
   operator,
   values,
@@ -27,32 +27,32 @@ const wish = ({ key = '', operator = '', values = [] }: Requirement, isField: bo
  * alternative: a Node that meets all its requirements suits the Pod. If the Pod has no requirements, the result is
  * empty. If an affinity term is empty, its alternative matches no Node, even if the node selector matches.
  */
-export function wishesOf({ spec }: Pod): readonly (readonly Wish[])[] {
+export function requirementsOf({ spec }: Pod): readonly (readonly Requirement[])[] {
   const selected = Object.entries(spec?.nodeSelector ?? {}).map(([key, value]) =>
-    wish({ key, operator: 'In', values: [value] }, false),
+    toRequirement({ key, operator: 'In', values: [value] }, false),
   );
   const required = spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   if (!required) return selected.length > 0 ? [selected] : [];
   const terms = (required.nodeSelectorTerms ?? []).map(({ matchExpressions = [], matchFields = [] }) => [
     ...selected,
-    ...matchExpressions.map(requirement => wish(requirement, false)),
-    ...matchFields.map(requirement => wish(requirement, true)),
+    ...matchExpressions.map(expression => toRequirement(expression, false)),
+    ...matchFields.map(expression => toRequirement(expression, true)),
   ]);
   return terms.length > 0 ? terms : [selected];
 }
 
 /** Formats the requirements of a Pod: `disk=ssd and zone in (a, b), or disk=hdd`. Labels in `deprecated` are marked. */
-export const formatWishes = (pod: Pod, deprecated: readonly string[] = []): string =>
-  wishesOf(pod)
-    .map(wishes => wishes.map(wish => marked(wish, deprecated)).join(' and ') || 'an affinity that matches nothing')
+export const formatTerms = (pod: Pod, deprecated: readonly string[] = []): string =>
+  requirementsOf(pod)
+    .map(term => term.map(rule => marked(rule, deprecated)).join(' and ') || 'an affinity that matches nothing')
     .join(', or ');
 
-const marked = (wish: Wish, deprecated: readonly string[]): string =>
-  `${formatWish(wish)}${deprecated.includes(wish.key) ? ' (deprecated)' : ''}`;
+const marked = (rule: Requirement, deprecated: readonly string[]): string =>
+  `${formatRequirement(rule)}${deprecated.includes(rule.key) ? ' (deprecated)' : ''}`;
 
 const signs: Readonly<Record<string, string>> = { In: 'in', NotIn: 'not in', Gt: '>', Lt: '<' };
 
-function formatWish({ key, operator, values }: Wish): string {
+function formatRequirement({ key, operator, values }: Requirement): string {
   if (operator === 'In' && values.length === 1) return `${key}=${values[0]}`;
   if (operator === 'Exists') return `a label ${key}`;
   if (operator === 'DoesNotExist') return `no label ${key}`;
@@ -60,9 +60,9 @@ function formatWish({ key, operator, values }: Wish): string {
 }
 
 /** The argument with which `kubectl label` lets a Node meet a requirement: `disk=ssd`, or `disk-` to remove the label. */
-export function missingLabel(wish: Wish | undefined): string {
-  if (!wish || wish.isField) return 'KEY=VALUE';
-  const { key, operator, values } = wish;
+export function missingLabel(rule: Requirement | undefined): string {
+  if (!rule || rule.isField) return 'KEY=VALUE';
+  const { key, operator, values } = rule;
   if (operator === 'NotIn' || operator === 'DoesNotExist') return `${key}-`;
   return `${key}=${operator === 'Gt' || operator === 'Lt' ? 'VALUE' : (values[0] ?? '')}`;
 }
@@ -70,11 +70,11 @@ export function missingLabel(wish: Wish | undefined): string {
 /** A Node that does not suit a Pod, and the requirements that the Node does not meet. */
 interface Near {
   readonly node: Node;
-  readonly unmet: readonly Wish[];
+  readonly unmet: readonly Requirement[];
 }
 
 /** A finding names at most this many Nodes, because more Nodes would add no information. */
-const most = 20;
+const maxNodes = 20;
 
 /**
  * A fact for `derive`: the Nodes that miss the fewest requirements of a Pod. Nodes that lack a label come before Nodes
@@ -86,11 +86,11 @@ export function closestNodes({ list }: Reader<typeof Node>): { readonly to: (pod
   const answers = new Map<string, readonly Near[]>();
   return {
     to: pod => {
-      const alternatives = wishesOf(pod);
+      const alternatives = requirementsOf(pod);
       const key = JSON.stringify(alternatives);
       const known = answers.get(key);
       if (known) return known;
-      const all = nodes.flatMap(node => alternatives.map(wishes => ({ node, unmet: unmet(wishes, node) })));
+      const all = nodes.flatMap(node => alternatives.map(term => ({ node, unmet: unmet(term, node) })));
       const least = Math.min(...new Set(all.map(({ unmet }) => unmet.length)));
       const near = all
         .filter(({ unmet }) => unmet.length === least)
@@ -98,15 +98,15 @@ export function closestNodes({ list }: Reader<typeof Node>): { readonly to: (pod
       // Each Node keeps only its closest alternative.
       const answer = [...groupBy(near, ({ node }) => node).values()]
         .flatMap(([closest]) => closest ?? [])
-        .slice(0, most);
+        .slice(0, maxNodes);
       answers.set(key, answer);
       return answer;
     },
   };
 }
 
-const unmet = (wishes: readonly Wish[], node: Node): readonly Wish[] =>
-  wishes.filter(
+const unmet = (term: readonly Requirement[], node: Node): Requirement[] =>
+  term.filter(
     ({ isField, ...requirement }) =>
       !matchesNodeSelector(
         { nodeSelectorTerms: [isField ? { matchFields: [requirement] } : { matchExpressions: [requirement] }] },
@@ -137,5 +137,5 @@ export function lineOfNode({ node: { metadata }, unmet }: Near): string {
     if (isField) return 'another name';
     return Object.hasOwn(labels, key) ? `${key}=${labels[key]}` : `no label ${key}`;
   });
-  return `${name} has ${wrong.join(', ') || 'what is asked for, and the affinity matches nothing'}`;
+  return `${name} has ${wrong.join(', ') || 'the required labels, but the node affinity matches nothing'}`;
 }

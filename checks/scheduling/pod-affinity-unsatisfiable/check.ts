@@ -14,7 +14,7 @@ import {
 
 export default defineCheck({
   version: 1,
-  title: 'No Pod waits because of required affinity, anti-affinity or topology spread',
+  title: 'No Pod is unschedulable because of pod affinity, anti-affinity or topology spread constraints',
   severity: 'medium',
   profile: 'workloads',
   reference:
@@ -23,16 +23,16 @@ export default defineCheck({
   ignores: ['finished', 'being-deleted'],
   enriches: [Node],
   grace: '2m',
-  messages: { unsatisfied: 'finds no Node: {rules}' },
-  repair: 'kubectl edit {object}  # ask for fewer replicas, or prefer the rule instead of requiring it. Or add a Node',
+  messages: { unsatisfied: 'is unschedulable: {rules}' },
+  repair: 'kubectl edit {object}  # lower replicas, or make the rule preferred instead of required. Or add a Node',
   causedBy: { 'node/not-ready': 'related', 'maintenance/node-left-cordoned': 'related' },
 
   examine(pod, { cannotTell, report, skip }) {
     const reason = notWaiting(pod);
     if (reason) return skip(reason);
     const scheduled = condition(pod, 'PodScheduled');
-    if (!scheduled) return skip('no scheduler has looked at it');
-    if (!scheduled.message) return cannotTell('the scheduler gives no reason');
+    if (!scheduled) return skip('no scheduler has processed the Pod');
+    if (!scheduled.message) return cannotTell('the scheduler reports no reason');
     // The preemption part of the message repeats the Nodes.
     const [message = ''] = scheduled.message.split(/\bpreemption: /);
     const rules = wordings.flatMap(([pattern, rule]) => {
@@ -58,12 +58,12 @@ export default defineCheck({
 });
 
 /**
- * The wordings of the scheduler. For each Node, the scheduler names the first rule that excludes the Node. It looks at
+ * The wordings of the scheduler. For each Node, the scheduler names the first rule that excludes the Node. It checks
  * taints, node affinity and resources before these rules, so everything else fits.
  */
 const wordings: readonly (readonly [RegExp, string])[] = [
-  [/(\d+) node\(s\) didn't match pod anti-affinity rules/, 'its anti-affinity excludes'],
+  [/(\d+) node\(s\) didn't match pod anti-affinity rules/, 'its pod anti-affinity excludes'],
   [/(\d+) node\(s\) didn't satisfy existing pods anti-affinity rules/, 'the anti-affinity of other Pods excludes'],
-  [/(\d+) node\(s\) didn't match pod affinity rules/, 'its affinity to other Pods excludes'],
-  [/(\d+) node\(s\) didn't match pod topology spread constraints/, 'its topology spread excludes'],
+  [/(\d+) node\(s\) didn't match pod affinity rules/, 'its pod affinity excludes'],
+  [/(\d+) node\(s\) didn't match pod topology spread constraints/, 'its topology spread constraints exclude'],
 ];

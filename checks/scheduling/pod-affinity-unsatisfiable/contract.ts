@@ -6,17 +6,26 @@ const on = 'Pod shop/cart-3';
 export default defineContract(check, {
   pass: ['pass-other-reason'],
   fail: {
-    'fail-anti-affinity': [{ on, message: 'unsatisfied', text: 'finds no Node: its anti-affinity excludes 2 Nodes' }],
+    'fail-anti-affinity': [
+      {
+        on,
+        message: 'unsatisfied',
+        text: 'is unschedulable: its pod anti-affinity excludes 2 Nodes',
+        evidence: [
+          "0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 node(s) didn't match pod anti-affinity rules. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.",
+        ],
+      },
+    ],
     'fail-anti-affinity-of-others': [{ on, message: 'unsatisfied' }],
     'fail-affinity': [{ on, message: 'unsatisfied' }],
     'fail-topology-spread': [
-      { on, message: 'unsatisfied', text: 'finds no Node: its topology spread excludes 1 Node' },
+      { on, message: 'unsatisfied', text: 'is unschedulable: its topology spread constraints exclude 1 Node' },
     ],
   },
   notApplicable: ['na-no-scheduler', 'na-has-node', 'na-being-deleted'],
-  inconclusive: ['inconclusive-a-minute', 'inconclusive-no-message'],
+  inconclusive: ['inconclusive-within-grace', 'inconclusive-no-message'],
   healthyWithout: {
-    'Pod status': 'no scheduler has looked at it, which has its own checks',
-    'Pod status.conditions.**': 'no scheduler has looked at it, which has its own checks',
+    'Pod status': 'other checks report a Pod that no scheduler has processed',
+    'Pod status.conditions.**': 'other checks report a Pod that no scheduler has processed',
   },
 });

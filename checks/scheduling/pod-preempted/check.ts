@@ -4,7 +4,7 @@ import { lastPreemption, preemptorIn } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'No Pod waits for a Node because Pods of higher priority took its place',
+  title: 'No Pod is unschedulable after its predecessor was preempted',
   severity: 'medium',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/',
@@ -12,8 +12,8 @@ export default defineCheck({
   reads: [Event],
   grace: '2m',
   messages: {
-    preempted: 'finds no Node since a Pod of higher priority took the place of {victim}',
-    preemptedBy: 'finds no Node since {preemptor}, which has a higher priority, took the place of {victim}',
+    preempted: 'is unschedulable after {victim} was preempted',
+    preemptedBy: 'is unschedulable after {victim} was preempted by {preemptor}, which has a higher priority',
   },
   repair: 'Add a Node, or give the workload a PriorityClass that suits its importance.',
 
@@ -21,7 +21,7 @@ export default defineCheck({
     const reason = notWaiting(pod);
     if (reason) return skip(reason);
     const preemption = lastPreemption(pod, { list });
-    // Events are gone after an hour. Then scheduling/insufficient-resources still reports the Pod.
+    // Events expire after an hour. Then scheduling/insufficient-resources still reports the Pod.
     if (!preemption) return;
     const victim = preemption.involvedObject?.name ?? '';
     report(

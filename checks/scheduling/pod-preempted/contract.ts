@@ -1,16 +1,23 @@
 import { defineContract } from 'kubefault/testing';
 import check from './check.ts';
 
-const notPreempted = 'only an event names the Pod that lost its place';
+const notPreempted = 'only an event names the preempted Pod';
 
 export default defineContract(check, {
-  pass: ['pass-waits-for-another-reason', 'pass-other-workload', 'pass-other-kind'],
+  pass: [
+    'pass-waits-for-another-reason',
+    'pass-other-workload',
+    'pass-other-kind',
+    'pass-no-controller',
+    'pass-other-events',
+  ],
   fail: {
     'fail-replaced': [
       {
         on: 'ReplicaSet shop/web-5d9c7b',
         message: 'preemptedBy',
-        text: 'finds no Node since Pod reports/monthly-1, which has a higher priority, took the place of web-5d9c7b-abcde',
+        text: 'is unschedulable after web-5d9c7b-abcde was preempted by Pod reports/monthly-1, which has a higher priority',
+        evidence: ['2026-01-01T11:30:00Z Preempted: Preempted by pod 5f1c2d3e on node worker-1'],
       },
     ],
     'fail-preempted-by-batch': [{ on: 'Deployment preempted-by-batch/cart', message: 'preemptedBy' }],
@@ -19,7 +26,7 @@ export default defineContract(check, {
       {
         on: 'ReplicaSet shop/web-5d9c7b',
         message: 'preempted',
-        text: 'finds no Node since a Pod of higher priority took the place of web-5d9c7b-abcde',
+        text: 'is unschedulable after web-5d9c7b-abcde was preempted',
       },
     ],
   },

@@ -1,10 +1,7 @@
 import { Event, type Pod } from 'kubefault/resources';
 import { oldestFirst, ownerOf, type Reader, type Ref, toRef } from 'kubefault/sdk';
 
-/**
- * The last event about an earlier Pod of the same workload that had to leave its Node for a Pod of higher priority. The API
- * server keeps events for an hour.
- */
+/** The last Preempted event of an earlier Pod of the same workload. */
 export const lastPreemption = (pod: Pod, { list }: Pick<Reader<typeof Event>, 'list'>): Event | undefined =>
   oldestFirst(
     list(Event, { namespace: pod.metadata.namespace }).filter(
@@ -23,8 +20,8 @@ export function preemptorIn({ message = '' }: Event, pods: readonly Pod[]): Ref 
 function isPredecessor(name: string, pod: Pod): boolean {
   const owner = ownerOf(pod);
   if (owner?.kind === 'StatefulSet') return name === pod.metadata.name;
-  return owner !== undefined && withoutEnd(name) === withoutEnd(pod.metadata.name);
+  return owner !== undefined && withoutSuffix(name) === withoutSuffix(pod.metadata.name);
 }
 
 /** The names of other Pods end with five random characters. */
-const withoutEnd = (name: string): string => name.slice(0, -5);
+const withoutSuffix = (name: string): string => name.slice(0, -5);

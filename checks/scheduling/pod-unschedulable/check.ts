@@ -13,7 +13,7 @@ import { formatRefusals } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'Every Pod that waits for a Node gets one',
+  title: 'No Pod stays Pending because it is Unschedulable or SchedulingGated',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/#my-pod-stays-pending',
@@ -22,26 +22,26 @@ export default defineCheck({
   reads: [Node],
   grace: '2m',
   options: {
-    gateAge: { description: 'How long a gate may hold a Pod back', type: 'string', format: 'duration', default: '30m' },
+    gateAge: { description: 'Time limit for SchedulingGated', type: 'string', format: 'duration', default: '30m' },
     ignoreBelowPriority: {
-      description: 'Pods of lower priority may wait, such as placeholders; the default is the lowest there is',
+      description: 'Pods of lower priority, such as placeholders, may stay Pending. The default is the lowest priority',
       type: 'integer',
       default: -2_147_483_648,
     },
   },
   messages: {
     unschedulable: {
-      text: 'finds no Node: {message}',
-      repair: 'Add a Node that suits the Pod, or relax the rule that the scheduler names: kubectl edit {object}',
+      text: 'is unschedulable: {message}',
+      repair: 'Add a Node that fits the Pod, or relax the rule that the scheduler reports: kubectl edit {object}',
     },
     failed: {
-      text: 'is not scheduled, because the scheduler fails on it: {message}',
+      text: 'is Pending with SchedulerError: {message}',
       repair: 'kubectl logs -n kube-system -l component=kube-scheduler --tail=-1 | grep {pod}',
     },
     gated: {
-      text: 'has been held back by its scheduling gates ({gates}) for more than {age}',
+      text: 'has been SchedulingGated ({gates}) for more than {age}',
       severity: 'medium',
-      repair: 'Start the controller that has to remove its scheduling gates.',
+      repair: 'Start the controller that removes the scheduling gates of the Pod.',
     },
   },
   causedBy: {
@@ -60,23 +60,23 @@ export default defineCheck({
 
   examine(pod, { cannotTell, derive, older, options, report, skip }) {
     if (pod.spec?.nodeName) return skip('is scheduled');
-    if ((pod.spec?.priority ?? 0) < options.ignoreBelowPriority) return skip('is of a priority that may wait');
+    if ((pod.spec?.priority ?? 0) < options.ignoreBelowPriority) return skip('has a priority that may stay Pending');
     const scheduled = condition(pod, 'PodScheduled');
-    if (!scheduled) return skip('no scheduler has looked at it');
+    if (!scheduled) return skip('no scheduler has processed the Pod');
     if (scheduled.status === 'True') return;
     if (scheduled.status !== 'False') return cannotTell('its condition PodScheduled is neither True nor False');
     const { reason, lastTransitionTime: since } = scheduled;
     if (reason === 'SchedulingGated') {
       if (since && !older(since, options.gateAge)) return skip('is SchedulingGated');
-      const gates = (pod.spec?.schedulingGates ?? []).map(({ name }) => name).join(', ') || 'already taken away';
+      const gates = (pod.spec?.schedulingGates ?? []).map(({ name }) => name).join(', ') || 'already removed';
       return report('gated', { gates, age: formatDuration(options.gateAge) }, { since, grace: options.gateAge });
     }
-    const message = excerpt(scheduled.message ?? '', 300) || 'the scheduler gives no reason';
+    const message = excerpt(scheduled.message ?? '', 300) || 'the scheduler reports no reason';
     const id = reason === 'SchedulerError' ? 'failed' : 'unschedulable';
     const data = { message, pod: pod.metadata.name };
     report(id, data, {
       since: unscheduledSince(pod),
-      // These Nodes have a taint that the Pod does not tolerate, or no free slot for another Pod.
+      // These Nodes have a taint that the Pod does not tolerate, or have reached their Pod limit.
       related: ({ derive }) =>
         derive(candidates)
           .for(pod)

@@ -10,27 +10,29 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/web',
         message: 'unschedulable',
-        text: 'finds no Node: 0/2 nodes are available: 1 Insufficient cpu, 1 node(s) had untolerated taint(s). preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling.',
+        text: 'is unschedulable: 0/2 nodes are available: 1 Insufficient cpu, 1 node(s) had untolerated taint(s). preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling.',
+        evidence: [
+          '1 Node: insufficient cpu (worker-1: cpu 4 (1500m free))',
+          '1 Node: untolerated taint dedicated=db:NoSchedule (worker-2)',
+        ],
       },
     ],
     'fail-words-of-older-release': [{ on, message: 'unschedulable' }],
     'fail-pod-alone': [{ on, message: 'unschedulable' }],
-    'fail-no-message': [{ on, message: 'unschedulable', text: 'finds no Node: the scheduler gives no reason' }],
+    'fail-no-message': [{ on, message: 'unschedulable', text: 'is unschedulable: the scheduler reports no reason' }],
     'fail-reason-of-other-scheduler': [{ on, message: 'unschedulable' }],
     'fail-scheduler-error': [
       {
         on,
         message: 'failed',
-        text: 'is not scheduled, because the scheduler fails on it: running PreFilter plugin "VolumeBinding": node "worker-1" not found',
+        text: 'is Pending with SchedulerError: running PreFilter plugin "VolumeBinding": node "worker-1" not found',
+        evidence: [
+          '1 Node: selector, taints and resources fit: check volumes, devices, host ports and other Pods (worker-1)',
+          '1 Node: untolerated taint dedicated=db:NoSchedule (worker-2)',
+        ],
       },
     ],
-    'fail-old-gate': [
-      {
-        on,
-        message: 'gated',
-        text: 'has been held back by its scheduling gates (example.com/quota) for more than 30m',
-      },
-    ],
+    'fail-old-gate': [{ on, message: 'gated', text: 'has been SchedulingGated (example.com/quota) for more than 30m' }],
     'fail-gate-already-taken-away': [{ on, message: 'gated' }],
     'fail-low-priority-may-not-wait': [{ on, message: 'unschedulable' }],
     'fail-no-volume-fits': [{ on: 'Deployment no-volume-fits/db', message: 'unschedulable' }],
@@ -44,12 +46,12 @@ export default defineContract(check, {
     'na-young-gate',
     'na-placeholder-may-wait',
   ],
-  inconclusive: ['inconclusive-a-minute', 'inconclusive-gate-taken-away-just-now', 'inconclusive-odd-status'],
-  options: { 'na-placeholder-may-wait': { ignoreBelowPriority: 0 } },
+  inconclusive: ['inconclusive-within-grace', 'inconclusive-gate-taken-away-just-now', 'inconclusive-odd-status'],
+  options: { 'fail-no-message': { ignoreBelowPriority: 0 }, 'na-placeholder-may-wait': { ignoreBelowPriority: 0 } },
   healthyWithout: {
     'Pod status':
-      'no scheduler has looked at it: control-plane/scheduler-inactive and scheduling/scheduler-name-unknown',
+      'no scheduler has processed the Pod: control-plane/scheduler-inactive and scheduling/scheduler-name-unknown',
     'Pod status.conditions.**':
-      'no scheduler has looked at it: control-plane/scheduler-inactive and scheduling/scheduler-name-unknown',
+      'no scheduler has processed the Pod: control-plane/scheduler-inactive and scheduling/scheduler-name-unknown',
   },
 });

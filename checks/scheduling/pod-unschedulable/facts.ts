@@ -8,7 +8,7 @@ import { type Candidate, formatShortages, formatTaint, groupBy, plural } from 'k
 export function formatRefusals(candidates: readonly Candidate[], nodes: number): readonly string[] {
   const unsuitable = nodes - candidates.length;
   return [
-    ...(unsuitable > 0 ? [`${plural(unsuitable, 'Node')}: its node selector or required affinity does not match`] : []),
+    ...(unsuitable > 0 ? [`${plural(unsuitable, 'Node')}: nodeSelector or node affinity does not match`] : []),
     ...[...groupBy(candidates, reasonOf)].map(([why, [first, ...more]]) => {
       const example = first && first.lacks.length > 0 ? `: ${formatShortages(first.lacks, 'free')}` : '';
       return `${plural(1 + more.length, 'Node')}: ${why} (${first?.node.metadata.name}${example})`;
@@ -18,10 +18,10 @@ export function formatRefusals(candidates: readonly Candidate[], nodes: number):
 
 function reasonOf({ taints, lacks }: Candidate): string {
   const reasons = [
-    ...(taints.length > 0 ? [`does not tolerate ${taints.map(formatTaint).join(', ')}`] : []),
-    ...(lacks.length > 0 ? [`too little ${lacks.map(({ resource }) => resource).join(', ')}`] : []),
+    ...(taints.length > 0 ? [`untolerated taint ${taints.map(formatTaint).join(', ')}`] : []),
+    ...(lacks.length > 0 ? [`insufficient ${lacks.map(({ resource }) => resource).join(', ')}`] : []),
   ];
   return (
-    reasons.join(', and ') || 'selector, taints and room would do: look at volumes, devices, host ports and other Pods'
+    reasons.join(', and ') || 'selector, taints and resources fit: check volumes, devices, host ports and other Pods'
   );
 }

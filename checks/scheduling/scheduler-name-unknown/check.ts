@@ -3,24 +3,24 @@ import { condition, defineCheck, groupBy, latest, notWaiting, type Reader } from
 
 export default defineCheck({
   version: 1,
-  title: 'Every scheduler that a waiting Pod names is at work',
+  title: 'Every schedulerName of a Pending Pod refers to a running scheduler',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/tasks/extend-kubernetes/configure-multiple-schedulers/',
   subject: Pod,
   ignores: ['finished', 'being-deleted'],
   grace: '2m',
-  messages: { unknown: 'waits for scheduler {scheduler}, and no such scheduler has looked at it' },
+  messages: { unknown: 'is Pending with schedulerName {scheduler}, and no such scheduler has processed the Pod' },
   repair: 'kubectl edit {object}  # remove schedulerName, or start scheduler {scheduler}',
 
   examine(pod, { derive, report, settings, skip }) {
     const reason = notWaiting(pod);
     if (reason) return skip(reason);
     const { schedulerName: scheduler = 'default-scheduler' } = pod.spec ?? {};
-    if (settings.schedulers.includes(scheduler)) return skip('names a scheduler of the cluster');
+    if (settings.schedulers.includes(scheduler)) return skip('uses a known scheduler');
     if (condition(pod, 'PodScheduled')) return;
     const since = pod.metadata.creationTimestamp;
-    // Some schedulers hold a group of Pods back without a word, and schedule other Pods meanwhile.
+    // Some schedulers hold a group of Pods back without a condition, and schedule other Pods meanwhile.
     const lastScheduled = derive(scheduledBy).get(scheduler);
     if (Date.parse(lastScheduled ?? '') > Date.parse(since ?? '')) return;
     report('unknown', { scheduler }, { since, path: ['spec', 'schedulerName'] });
@@ -31,7 +31,7 @@ export default defineCheck({
   ],
 });
 
-/** A fact for `derive`: when each scheduler last gave a Pod a Node (RFC 3339), by the name of the scheduler. */
+/** A fact for `derive`: when each scheduler last scheduled a Pod (RFC 3339), by the name of the scheduler. */
 const scheduledBy = ({ list }: Reader<typeof Pod>): ReadonlyMap<string, string | undefined> =>
   new Map(
     [...groupBy(list(Pod), ({ spec }) => spec?.schedulerName ?? 'default-scheduler')].map(([scheduler, pods]) => {

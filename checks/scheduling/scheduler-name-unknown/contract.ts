@@ -10,10 +10,12 @@ export default defineContract(check, {
       {
         on,
         message: 'unknown',
-        text: 'waits for scheduler gpu-scheduler, and no such scheduler has looked at it',
+        text: 'is Pending with schedulerName gpu-scheduler, and no such scheduler has processed the Pod',
       },
     ],
-    'fail-scheduler-removed': [{ on, message: 'unknown' }],
+    'fail-scheduler-removed': [
+      { on, message: 'unknown', evidence: ['gpu-scheduler last scheduled a Pod at 2026-01-01T11:00:00Z'] },
+    ],
   },
   notApplicable: ['na-default-scheduler', 'na-known-scheduler', 'na-scheduled', 'na-being-deleted'],
   inconclusive: ['inconclusive-created-just-now'],

@@ -14,7 +14,7 @@ import { blockedSince } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'Every unscheduled Pod tolerates the taints of some suitable Node',
+  title: 'Every unscheduled Pod tolerates the taints of some matching Node',
   severity: 'high',
   profile: 'workloads',
   reference: 'https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/',
@@ -23,8 +23,8 @@ export default defineCheck({
   grace: '2m',
   messages: {
     allTainted: {
-      text: 'each of the {suitable} suitable Nodes has a taint that it does not tolerate: {taints}',
-      repair: 'kubectl edit {object}  # tolerate {taint}, or remove it from Node {node}',
+      text: 'is unschedulable: every matching Node ({suitable}) has an untolerated taint: {taints}',
+      repair: 'kubectl edit {object}  # tolerate {taint}, or remove the taint from Node {node}',
     },
   },
   causedBy: {
@@ -46,7 +46,7 @@ export default defineCheck({
     if (reason) return skip(reason);
     const { nodes, suitableFor } = derive(schedulable);
     const suitable = suitableFor(pod);
-    if (suitable.length === 0) return skip('no Node matches its node selector and affinity');
+    if (suitable.length === 0) return skip('no Node matches its nodeSelector and node affinity');
     if (suitable.some(node => untolerated(pod, node).length === 0)) return;
     const blocked = suitable.map(node => ({ node, taints: untolerated(pod, node) }));
     const taints = [...new Set(blocked.flatMap(({ taints }) => taints.map(formatTaint)))].toSorted().join(', ');
@@ -54,7 +54,7 @@ export default defineCheck({
       condition(pod, 'PodScheduled')?.lastTransitionTime,
       ...blocked.map(({ node, taints }) => blockedSince(node, taints)),
     );
-    // If only some Nodes suit the Pod, the Pod keeps waiting even if other Nodes take Pods again.
+    // If only some Nodes match, the Pod stays Pending even if other Nodes accept Pods again.
     const notCausedBy = suitable.length < nodes.length ? ['scheduling/no-schedulable-nodes'] : [];
     // Ordinary Pods do not belong on the control plane.
     const worker = blocked.find(({ node }) => !isControlPlaneNode(node)) ?? blocked[0];

@@ -13,7 +13,7 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/web',
         message: 'allTainted',
-        text: 'each of the 2 suitable Nodes has a taint that it does not tolerate: dedicated=db:NoExecute, dedicated=db:NoSchedule',
+        text: 'is unschedulable: every matching Node (2) has an untolerated taint: dedicated=db:NoExecute, dedicated=db:NoSchedule',
       },
     ],
     'fail-value-differs': [{ on: 'Pod shop/web-1', message: 'allTainted' }],
@@ -24,13 +24,14 @@ export default defineContract(check, {
     'fail-all-workers-tainted': [{ on: 'Deployment all-workers-tainted/search', message: 'allTainted' }],
   },
   notApplicable: ['na-pod-alone', 'na-scheduled', 'na-no-matching-node', 'na-deleted', 'na-scheduling-gate'],
-  inconclusive: ['inconclusive-tainted-a-minute-ago'],
+  inconclusive: ['inconclusive-within-grace'],
   healthyWithout: {
-    'Node spec.taints': 'an untainted Node takes every Pod',
+    'Node spec.taints': 'an untainted Node accepts every Pod',
     'Node spec.taints[]': 'the only taint of the Node',
-    'Pod spec.nodeSelector.**': 'a Pod without a wish may go to the untainted Node',
+    'Pod spec.nodeSelector.**': 'a Pod without a nodeSelector can run on the untainted Node',
     'Node metadata.labels.**': 'a Node without the label is no longer suitable: scheduling/node-selector-mismatch',
-    'Pod spec.affinity.**': 'a Pod without a wish may go to the untainted Node; half a term matches nothing',
+    'Pod spec.affinity.**':
+      'a Pod without node affinity can run on the untainted Node; an incomplete term matches nothing',
     'Pod spec.tolerations[].key': 'Exists without a key tolerates everything',
   },
 });
