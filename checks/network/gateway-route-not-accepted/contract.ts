@@ -36,7 +36,7 @@ export default defineContract(check, {
     ],
   },
   notApplicable: ['na-no-parent', 'na-being-deleted'],
-  inconclusive: ['inconclusive-new', 'inconclusive-not-observed', 'inconclusive-pending'],
+  inconclusive: ['inconclusive-new', 'inconclusive-not-observed', 'inconclusive-pending', 'inconclusive-no-namespace'],
   healthyWithout: {
     '* spec.(parentRefs[])': 'a route without parentRefs serves nothing on purpose',
     'HTTPRoute spec.parentRefs[].namespace': 'the Gateway is then in the namespace of the route',
