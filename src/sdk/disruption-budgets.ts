@@ -35,13 +35,13 @@ export function podsUnder(
 export const covers = ({ spec }: PodDisruptionBudget, { metadata }: Pod): boolean =>
   spec?.selector !== undefined && matches(spec.selector as LabelSelector, metadata.labels);
 
-/** What a budget allows once all wanted Pods are healthy. */
+/** What a budget allows once all desired Pods are healthy. */
 export interface Allowance {
   /** How many Pods the controllers want. */
   readonly wanted: number;
   /** How many of the Pods can then be evicted at the same time. */
   readonly evictions: number;
-  /** The calculation in words: `minAvailable 50% is 1 of 1 wanted Pod`. */
+  /** The calculation in words: `minAvailable 50% is 1 of 1 desired Pod`. */
   readonly limit: string;
 }
 
@@ -71,13 +71,17 @@ export function allowanceOf(
   if (valueInPods === undefined)
     return { wanted, evictions: 0, limit: 'neither minAvailable nor maxUnavailable is set' };
   if (wanted === 0)
-    return { wanted, evictions: 0, limit: `${name} ${value} counts Pods of controllers, and none has one` };
+    return {
+      wanted,
+      evictions: 0,
+      limit: `${name} ${value} counts only Pods with a controller, and no Pod has a controller`,
+    };
   const evictions = name === 'maxUnavailable' ? Math.min(valueInPods, wanted) : wanted - valueInPods;
   const converted = typeof value === 'number' ? '' : ` is ${valueInPods}`;
   return {
     wanted,
     evictions: Math.max(0, evictions),
-    limit: `${name} ${value}${converted} of ${plural(wanted, 'wanted Pod')}`,
+    limit: `${name} ${value}${converted} of ${plural(wanted, 'desired Pod')}`,
   };
 }
 

@@ -108,7 +108,7 @@ export interface RefusedWorkload extends Refusal {
  * Finds the workloads of a namespace that cannot create Pods for a certain reason. `isMeant` says whether a message of
  * the API server gives this reason. If a Deployment owns a ReplicaSet, only the Deployment counts.
  *
- * `unclear`: workloads whose last refusal is too old, or whose controller has not counted the wanted Pods yet.
+ * `unclear`: workloads whose last refusal is too old, or whose controller has not counted the desired Pods yet.
  */
 export function refusedWorkloads(
   namespace: string | undefined,

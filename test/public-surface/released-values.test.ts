@@ -3,10 +3,21 @@ import t from 'tap';
 import { packageRoot } from '../../src/package-root.ts';
 import { runKubefault } from '../run-kubefault.ts';
 
-const example = ['--snapshot', join(packageRoot, 'clusters/examples/broken-shop'), '--captured-at', '2026-11-21T19:23:11Z'];
+const example = [
+  '--snapshot',
+  join(packageRoot, 'clusters/examples/broken-shop'),
+  '--captured-at',
+  '2026-11-21T19:23:11Z',
+];
 
 t.test('a waiver for a resource that its check no longer reads loads with a note', async t => {
-  const waiver = { check: 'rollout/hpa-inactive', verdict: 'inconclusive', reason: 'r', owner: 'o', until: '2027-01-31' };
+  const waiver = {
+    check: 'rollout/hpa-inactive',
+    verdict: 'inconclusive',
+    reason: 'r',
+    owner: 'o',
+    until: '2027-01-31',
+  };
   const cwd = t.testdir({
     'kubefault.config.json': JSON.stringify({ waivers: [{ ...waiver, of: 'v1/Pod' }] }),
     'wrong.json': JSON.stringify({ waivers: [{ ...waiver, of: 'v1/Secret' }] }),
@@ -19,8 +30,10 @@ t.test('a waiver for a resource that its check no longer reads loads with a note
 
 t.test('every check accepts the option grace, and --grace caps the value', async t => {
   const id = 'workload/image-pull-failure';
-  const cwd = t.testdir({ 'kubefault.config.json': JSON.stringify({ checks: { [id]: { options: { grace: '1h' } } } }) });
+  const cwd = t.testdir({
+    'kubefault.config.json': JSON.stringify({ checks: { [id]: { options: { grace: '1h' } } } }),
+  });
   t.match(await runKubefault(['run', id, ...example, '--no-config'], { cwd }), { exit: 1 });
-  t.match(await runKubefault(['run', id, ...example], { cwd }), { exit: 3, stdout: /younger than its grace/ });
+  t.match(await runKubefault(['run', id, ...example], { cwd }), { exit: 3, stdout: /unsettled/ });
   t.match(await runKubefault(['run', id, ...example, '--grace', '1m'], { cwd }), { exit: 1 });
 });

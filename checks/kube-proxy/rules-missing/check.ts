@@ -3,7 +3,7 @@ import { EndpointSlice, Node, Pod, Service } from 'kubefault/resources';
 import { defineCheck, joinSome, readyEndpoints, servesPort, settingsOfMachine, slicesOf } from 'kubefault/sdk';
 
 export default defineCheck({
-  version: 1,
+  version: 2,
   title: 'Every Node has the iptables rules of all Services',
   severity: 'high',
   profile: 'platform',
@@ -38,7 +38,7 @@ export default defineCheck({
     const rules = new Set(settings.serviceRules?.split('\n'));
     const missing = expected.filter(({ rule }) => !rules.has(rule));
     // Other modes of kube-proxy write their rules elsewhere. Then there is no rule at all, as after a flush.
-    if (expected.length > 0 && missing.length === expected.length && !settings.serviceChains)
+    if (expected.length > 0 && missing.length === expected.length && !Number(settings.serviceChains))
       return cannotTell('has no iptables chains for Services: kube-proxy may use another mode');
     const data = {
       count: missing.length,

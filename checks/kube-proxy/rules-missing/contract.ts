@@ -22,6 +22,7 @@ export default defineContract(check, {
   options: {
     'fail-one-missing': { grace: '0s' },
     'fail-none': { grace: '0s' },
+    'inconclusive-other-mode': { grace: '0s' },
     'inconclusive-no-chains': { grace: '0s' },
   },
   healthyWithout: {

@@ -20,7 +20,7 @@ export default defineContract(check, {
       {
         on,
         message: 'blocksAll',
-        text: 'allows no eviction even if all Pods are healthy: minAvailable 1 of 1 wanted Pod',
+        text: 'allows no eviction even if all Pods are healthy: minAvailable 1 of 1 desired Pod',
         evidence: [
           'status: 1 of 1 expected Pod healthy, 1 desired; 0 evictions allowed',
           'Pod shop/web-5d8f6-a is Running, Ready True',
@@ -31,7 +31,7 @@ export default defineContract(check, {
       {
         on,
         message: 'blocksAll',
-        text: 'allows no eviction even if all Pods are healthy: minAvailable 50% is 1 of 1 wanted Pod',
+        text: 'allows no eviction even if all Pods are healthy: minAvailable 50% is 1 of 1 desired Pod',
       },
     ],
     'fail-whole-percentage': [{ on, message: 'blocksAll' }],
@@ -53,7 +53,7 @@ export default defineContract(check, {
       {
         on,
         message: 'blocksAll',
-        text: 'allows no eviction even if all Pods are healthy: minAvailable 50% counts Pods of controllers, and none has one',
+        text: 'allows no eviction even if all Pods are healthy: minAvailable 50% counts only Pods with a controller, and no Pod has a controller',
       },
     ],
     'fail-stateful-set': [{ on, message: 'blocksAll' }],
@@ -63,14 +63,14 @@ export default defineContract(check, {
       {
         on,
         message: 'blocksDrain',
-        text: 'allows no eviction even if all Pods are healthy, and Node worker-1 is cordoned: minAvailable 1 of 1 wanted Pod',
+        text: 'allows no eviction even if all Pods are healthy, and Node worker-1 is cordoned: minAvailable 1 of 1 desired Pod',
       },
     ],
     'fail-upgrade-announced': [
       {
         on,
         message: 'blocksDrain',
-        text: 'allows no eviction even if all Pods are healthy, and the upgrade to v1.35.0 drains its Nodes: minAvailable 1 of 1 wanted Pod',
+        text: 'allows no eviction even if all Pods are healthy, and the upgrade to v1.35.0 drains its Nodes: minAvailable 1 of 1 desired Pod',
       },
     ],
     'fail-two-budgets': [

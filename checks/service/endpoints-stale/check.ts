@@ -1,5 +1,5 @@
 import { EndpointSlice, Pod, Service } from 'kubefault/resources';
-import { defineCheck, joinSome, later, slicesOf } from 'kubefault/sdk';
+import { defineCheck, joinSome, later, plural, slicesOf } from 'kubefault/sdk';
 import { type Difference, isManaged, missingPods, staleEndpoints } from './facts.ts';
 
 export default defineCheck({
@@ -40,7 +40,7 @@ export default defineCheck({
 
   evidence: (service, { list }) =>
     slicesOf(service, { list }).map(
-      ({ metadata, endpoints = [] }) => `EndpointSlice ${metadata.name} has ${endpoints.length} endpoints`,
+      ({ metadata, endpoints = [] }) => `EndpointSlice ${metadata.name} has ${plural(endpoints.length, 'endpoint')}`,
     ),
 });
 

@@ -17,7 +17,7 @@ export default defineContract(check, {
         on,
         message: 'missing',
         text: 'routes no traffic to Ready Pods that are missing from its EndpointSlices: cart-2',
-        evidence: ['EndpointSlice cart-a has 1 endpoints'],
+        evidence: ['EndpointSlice cart-a has 1 endpoint'],
       },
     ],
     'fail-endpoints-null': [{ on, message: 'missing' }],
