@@ -92,7 +92,7 @@ const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: str
       'checks:\n  service/no-ready-endpoints:\n    options:\n      ignoreScaledToZeor: true',
       '4:7: checks.service/no-ready-endpoints.options has no "ignoreScaledToZeor"; did you mean "ignoreScaledToZero"?',
     ],
-    ['checks:\n  node/not-ready:\n    options:\n      x: 1', '4:7: checks.node/not-ready.options has no "x"'],
+    ['checks:\n  node/not-ready:\n    options:\n      x: 1', '4:7: checks.node/not-ready.options has no "x"; it knows grace'],
   ],
   'a value that is none of the possible ones is refused with them': [
     ['failOn: hihg', '1:9: failOn is one of critical, high, medium, low, never, found "hihg"; did you mean "high"?'],

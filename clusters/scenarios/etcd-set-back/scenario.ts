@@ -1,7 +1,9 @@
 import { type BrokenCluster, defineScenario } from 'kubefault/testing';
 import { renewLeaders, whileStopped } from '../restart-etcd.ts';
 
-const [data, copy] = ['/var/lib/etcd/member', '/var/tmp/etcd-member'];
+/** An earlier scenario on the same cluster may have moved the data of etcd. */
+const data = `"$(sed -n 's#^ *path: \\(/var/lib/etcd.*\\)#\\1#p' /var/tmp/etcd.yaml)/member"`;
+const copy = '/var/tmp/etcd-member';
 
 /** Creates and deletes ConfigMaps. Each change gives etcd a new revision. */
 async function addRevisions({ kubectl }: BrokenCluster, count: number): Promise<void> {
