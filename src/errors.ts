@@ -13,53 +13,53 @@ const errors = {
   ERR_WEBHOOK: {
     exit: 2,
     text: 'the webhook at {host} did not accept the message: {reason}',
-    hint: 'check the address under --webhook or KUBEFAULT_WEBHOOK, and the proxy',
+    hint: 'check the URL in --webhook or KUBEFAULT_WEBHOOK, and the proxy',
   },
   ERR_CHECK_UNKNOWN: {
     exit: 2,
     text: 'no check matches "{pattern}"; {count} are known{nearest}',
-    hint: 'kubefault list prints them; a layer takes all its checks: kubefault run service',
+    hint: 'kubefault list prints the checks; a layer name selects all its checks: kubefault run service',
   },
   ERR_NOT_EXAMINED: {
     exit: 2,
-    text: '{check} examines no {on}: there is none, or it examines only {kinds}',
+    text: '{check} does not examine {on}: the object does not exist, or the check examines only {kinds}',
     hint: 'name the object as reports do: kubefault explain {check} --on "Pod shop/web-1"',
   },
   ERR_NOTHING_SELECTED: {
     exit: 2,
     text: 'no check is left to run: {reason}',
-    hint: 'kubefault run --profile all takes every check; kubefault list prints them',
+    hint: 'kubefault run --profile all selects every check; kubefault list prints the checks',
   },
   ERR_CONFIG_UNREADABLE: {
     exit: 2,
     text: 'configuration {file} cannot be read: {reason}',
-    hint: 'name another file with --config, or none with --no-config',
+    hint: 'give another file with --config, or use --no-config',
   },
-  ERR_CONFIG_SYNTAX: { exit: 2, text: '{place}: {reason}', hint: 'the file is YAML 1.2 or JSON' },
+  ERR_CONFIG_SYNTAX: { exit: 2, text: '{place}: {reason}', hint: 'the file must be valid YAML 1.2 or JSON' },
   ERR_CONFIG_INVALID: {
     exit: 2,
     text: '{place}: {reason}',
-    hint: 'a working line: failOn: critical; the schema for editors is kubefault/schemas/config.json',
+    hint: 'example: failOn: critical; the schema for editors is kubefault/schemas/config.json',
   },
   ERR_WAIVERS_UNREADABLE: {
     exit: 2,
     text: 'waivers {file} cannot be read: {reason}',
-    hint: 'it is named by waiversFile in the configuration, or on the command line; waivers: [] is a file without any',
+    hint: 'check waiversFile in the configuration, or the path on the command line; a file without waivers contains waivers: []',
   },
   ERR_WAIVER_INVALID: {
     exit: 2,
     text: '{place}: {reason}',
-    hint: 'a working one: { check: service/no-ready-endpoints, on: Service shop/cart, reason: moves in January, owner: team-shop, until: 2027-01-31 }',
+    hint: 'example: { check: service/no-ready-endpoints, on: Service shop/cart, reason: moves in January, owner: team-shop, until: 2027-01-31 }',
   },
   ERR_INPUT: {
     exit: 2,
     text: '{file}: {reason}',
-    hint: 'kubefault run -r json=before.json writes a report; kubefault baseline write before.json makes a baseline of it',
+    hint: 'kubefault run -r json=before.json writes a report; kubefault baseline write before.json creates a baseline from the report',
   },
   ERR_EXPECTATION: {
     exit: 2,
     text: 'this is not the cluster that the configuration expects: {reason}',
-    hint: 'kubectl config current-context names the one you have; expect: in the configuration says which one you want',
+    hint: 'kubectl config current-context prints the current context; expect: in the configuration describes the expected cluster',
   },
   ERR_PLUGIN_LOAD: {
     exit: 2,
@@ -69,74 +69,78 @@ const errors = {
   ERR_PLUGIN_GENERATION: {
     exit: 2,
     text: 'plugin {plugin} is written for sdk {found}; this kubefault has sdk 1',
-    hint: 'install a version of the plugin for this kubefault, or take it out of the configuration',
+    hint: 'install a compatible version of the plugin, or remove the plugin from the configuration',
   },
   ERR_PLUGIN_DUPLICATE: {
     exit: 2,
     text: 'check {id} is defined by both {first} and {second}',
-    hint: 'give one of the plugins another name',
+    hint: 'rename one of the plugins',
   },
   ERR_KUBECONFIG: {
     exit: 2,
     text: 'kubeconfig {file}: {reason}',
-    hint: 'kubectl config view --kubeconfig FILE must print it; name another with --kubeconfig',
+    hint: 'check the file with kubectl config view --kubeconfig FILE, or give another file with --kubeconfig',
   },
   ERR_KUBECONFIG_MISSING: {
     exit: 2,
-    text: 'no cluster to read: no --kubeconfig, no KUBECONFIG, no ~/.kube/config, and this is no Pod',
+    text: 'no cluster to read: no --kubeconfig, no KUBECONFIG, no ~/.kube/config, and not running in a Pod',
     hint: 'kubefault run --kubeconfig FILE, or kubefault run --snapshot DIRECTORY for recorded output of kubectl get',
   },
   ERR_CREDENTIALS: {
     exit: 2,
     text: 'user {user} of context {context}: {reason}',
-    hint: 'kubectl --context {context} auth whoami must name you; kubefault never reads a cluster anonymously',
+    hint: 'check the login with kubectl --context {context} auth whoami; kubefault never reads a cluster anonymously',
   },
   ERR_UNREACHABLE: {
     exit: 3,
     text: '{server} (context {context}) cannot be reached: {reason}',
-    hint: 'kubectl --context {context} get --raw /version must answer',
+    hint: 'test the connection with kubectl --context {context} get --raw /version',
   },
   ERR_NO_CLUSTER: {
     exit: 3,
-    text: '{server} (context {context}) is no Kubernetes API server: expected JSON with gitVersion from /version, found {found}',
+    text: '{server} (context {context}) is not a Kubernetes API server: expected JSON with gitVersion from /version, found {found}',
     hint: 'check the server address of the context: kubectl config view --minify',
   },
   ERR_UNAUTHENTICATED: {
     exit: 3,
-    text: '{server} does not accept the credentials of context {context} (401)',
-    hint: 'log in again; kubectl --context {context} auth whoami must name you',
+    text: '{server} does not accept the credentials of context {context} (401 Unauthorized)',
+    hint: 'log in again, then check the login with kubectl --context {context} auth whoami',
   },
   ERR_SNAPSHOT: {
     exit: 2,
     text: 'snapshot {path}: {reason}',
-    hint: 'record one: kubefault snapshot create staging.tar.gz; or with kubectl alone: kubefault snapshot script',
+    hint: 'create a recording: kubefault snapshot create staging.tar.gz; or with kubectl alone: kubefault snapshot script',
   },
   ERR_RECORD: {
     exit: 2,
     text: 'recording {path} cannot be written: {reason}',
-    hint: 'its folder must exist and have room: kubefault snapshot create staging.tar.gz',
+    hint: 'the folder must exist and have free space: kubefault snapshot create staging.tar.gz',
   },
   ERR_REPORT: {
     exit: 2,
     text: 'report {path} cannot be written: {reason}',
-    hint: 'its folder must exist and have room; -r junit=out.xml names a file, -r json=- is standard output',
+    hint: 'the folder must exist and have free space; -r junit=out.xml names a file, -r json=- is standard output',
   },
   ERR_SARIF_CLUSTERS: {
     exit: 2,
-    text: 'GitHub refuses a SARIF file of more than {most} runs, and these are {count} clusters',
-    hint: 'write a file for each: kubefault report all.json --cluster NAME -r sarif=NAME.sarif',
+    text: 'GitHub refuses a SARIF file with more than {most} runs, but the report has {count} clusters',
+    hint: 'write one file per cluster: kubefault report all.json --cluster NAME -r sarif=NAME.sarif',
   },
   ERR_REPORTER_UNKNOWN: {
     exit: 2,
-    text: 'no reporter is called "{name}"{nearest}',
+    text: 'unknown reporter "{name}"{nearest}',
     hint: 'known reporters: {known}',
   },
   ERR_WAIVERS_UNWRITABLE: {
     exit: 2,
     text: 'waivers {path} cannot be written: {reason}',
-    hint: 'its folder must exist and have room: kubefault doctor --write-waivers waivers.yaml',
+    hint: 'the folder must exist and have free space: kubefault doctor --write-waivers waivers.yaml',
   },
-  ERR_CONTRACT: { exit: 2, text: '{place}: {reason}', hint: 'kubefault new check LAYER/NAME writes a working one' },
+  ERR_CONTRACT: {
+    exit: 2,
+    text: '{place}: {reason}',
+    hint: 'kubefault new check LAYER/NAME creates a working example',
+  },
   ERR_LOCK: {
     exit: 2,
     text: 'lock {path} cannot be read: {reason}',
@@ -145,27 +149,27 @@ const errors = {
   ERR_SCENARIO: {
     exit: 2,
     text: '{place}: {reason}',
-    hint: 'clusters/scenarios/selector-typo of kubefault is a working one; CONTRIBUTING.md says how to write another',
+    hint: 'see clusters/scenarios/selector-typo in kubefault for an example; CONTRIBUTING.md explains how to write a scenario',
   },
   ERR_SCENARIO_UNKNOWN: {
     exit: 2,
-    text: 'no scenario is called "{name}", and none proves a check of that name; {count} are known{nearest}',
-    hint: 'kubefault scenario list prints them',
+    text: 'no scenario is called "{name}", and no scenario proves a check of that name; {count} are known{nearest}',
+    hint: 'kubefault scenario list prints the scenarios',
   },
   ERR_KIND: { exit: 3, text: '{reason}', hint: '{hint}' },
   ERR_KIND_DEFINITION: {
     exit: 2,
     text: '{file} cannot be read: {reason}',
-    hint: 'it is a file of kind: https://kind.sigs.k8s.io/docs/user/configuration/; without one, a cluster has one node',
+    hint: 'expected a kind configuration file: https://kind.sigs.k8s.io/docs/user/configuration/; without a file, the cluster has one node',
   },
   ERR_KIND_CLUSTER: {
     exit: 2,
-    text: '{name} is neither a file nor a cluster of kind; there are {clusters}',
-    hint: 'kubefault kind up --name {name} makes one; --kind-cluster FILE makes one for the run alone',
+    text: '{name} is neither a file nor a kind cluster; existing clusters: {clusters}',
+    hint: 'kubefault kind up --name {name} creates the cluster; --kind-cluster FILE creates a temporary cluster for the run',
   },
   ERR_NEW_EXISTS: {
     exit: 2,
-    text: '{path} exists already',
+    text: '{path} already exists',
     hint: 'choose another name; nothing was written',
   },
 } as const;
@@ -211,14 +215,14 @@ export function failure<C extends ErrorCode>(code: C, data: ErrorData<C>): Kubef
 
 /** Error codes of the operating system, in words. */
 const meanings: Readonly<Record<string, string>> = {
-  ENOENT: 'there is no such file or directory',
+  ENOENT: 'no such file or directory',
   EACCES: 'permission denied',
-  EISDIR: 'it is a directory',
-  ENOTDIR: 'a part of its path is no directory',
+  EISDIR: 'the path is a directory',
+  ENOTDIR: 'a component of the path is not a directory',
   EROFS: 'the file system is read-only',
   ENOSPC: 'the disk is full',
-  EDQUOT: 'the disk quota is used up',
-  EFBIG: 'a file may not be so large',
+  EDQUOT: 'the disk quota is exceeded',
+  EFBIG: 'the file is too large',
 };
 
 /** Says in one line what went wrong. `error` can be any thrown value. */

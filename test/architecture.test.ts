@@ -243,7 +243,7 @@ async function onlyImports(t: Test, folder: string, isAllowed: (found: Import) =
   );
 }
 
-t.test('every folder of src has its place', async t => {
+t.test('every folder of src belongs to a layer', async t => {
   const entries = await readdir(join(packageRoot, 'src'), { withFileTypes: true });
   const folders = entries.filter(entry => entry.isDirectory()).map(({ name }) => name);
   t.same(folders.toSorted(), [...layers.map(({ folder }) => folder), 'cli'].toSorted());
@@ -251,7 +251,7 @@ t.test('every folder of src has its place', async t => {
 
 const isOwnFile = ({ file, to }: Import): boolean => join('src', to).startsWith(`${join(file, '..')}/`);
 
-t.test('a type has no name that another file exports', async t => {
+t.test('no two files export a type of the same name', async t => {
   const declared = await Promise.all(
     (await files('src')).map(async file => {
       const text = await readFile(join(packageRoot, file), 'utf8');
@@ -264,7 +264,7 @@ t.test('a type has no name that another file exports', async t => {
       t.equal(places.length, 1, `${name}: ${places.map(({ file }) => file).join(', ')}`);
 });
 
-t.test('src has no circle of imports, also not of types', async t => {
+t.test('src has no import cycle, not even of types', async t => {
   const imports = groupBy((await Promise.all((await files('src')).map(importsOf))).flat(), ({ file }) => file);
   const done = new Set<string>();
   const circles: string[] = [];
@@ -279,7 +279,7 @@ t.test('src has no circle of imports, also not of types', async t => {
   t.same(circles, []);
 });
 
-t.test('nobody imports the command line', async t => {
+t.test('no other module imports the command line', async t => {
   const imports = (await Promise.all([...(await files('src')), ...(await files('checks'))].map(importsOf))).flat();
   t.same(
     imports.filter(({ file, to }) => to.startsWith('cli/') && !file.startsWith('src/cli/')),
@@ -287,7 +287,7 @@ t.test('nobody imports the command line', async t => {
   );
 });
 
-t.test('only main.ts and a signal decide how the process ends', async t => {
+t.test('only main.ts and signal handlers exit the process', async t => {
   for (const file of await files('src')) {
     const text = await readFile(join(packageRoot, file), 'utf8');
     t.equal((text.match(/process\.exit\(/g) ?? []).length, file === 'src/cli/main.ts' ? 1 : 0, file);
@@ -324,7 +324,7 @@ t.test('at most seven files lie between the command line and a check', async t =
 
 const main = join(packageRoot, 'dist/src/cli/main.js');
 
-t.test('the client library is loaded for a live cluster only, and next to nothing for help', async t => {
+t.test('the client library is loaded only for a live cluster, and help loads few modules', async t => {
   /** Every file and package that is loaded, if these files are not. */
   const reached = async (entry: string, unless: readonly string[] = []): Promise<ReadonlySet<string>> => {
     const seen = new Set<string>();
@@ -370,7 +370,7 @@ t.test('a check is pure', async t => {
     );
 });
 
-t.test('a check is short, and has two files: what it says, and the facts behind that', async t => {
+t.test('a check is short, and has at most check.ts and facts.ts', async t => {
   const lengths = new Map<string, number>();
   for (const file of await files('checks')) {
     const [, folder = '', name] = /^checks\/([\w-]+\/[\w-]+)\/([\w-]+)\.ts$/.exec(file) ?? [];
@@ -386,7 +386,7 @@ t.test('a check is short, and has two files: what it says, and the facts behind 
   t.ok(most <= 250, `the longest is ${longest} with ${most} lines`);
 });
 
-t.test('there are no drawers for odds and ends', async t => {
+t.test('no file is a collection of unrelated utilities', async t => {
   for (const file of [...(await files('src')), ...(await files('checks'))])
     t.notMatch(file, /\/(utils?|helpers?|types|common|misc)\.ts$/);
 });

@@ -13,7 +13,7 @@ import { parseDuration } from '../src/text/duration.ts';
 const root = join(packageRoot, 'checks');
 const found = await findChecks(root);
 
-t.test('the bundle holds every folder', async t => {
+t.test('the bundle contains every check folder', async t => {
   t.same(
     Object.keys(builtin.checks),
     found.map(({ id }) => id),
@@ -21,7 +21,7 @@ t.test('the bundle holds every folder', async t => {
   );
 });
 
-t.test('a failure mode is a check or says why not, and causes are among them', async t => {
+t.test('every failure mode has a check or a reason, and every cause is a known failure mode', async t => {
   const pending = builtin.pending ?? {};
   const ids = [...Object.keys(builtin.checks), ...Object.keys(pending)];
   t.equal(new Set(ids).size, ids.length, 'none is both');

@@ -23,7 +23,7 @@ const anchorsOf = (text: string): readonly string[] =>
   );
 
 for (const page of pages)
-  t.test(`${page}: each link leads to a place that is in the package too`, async t => {
+  t.test(`${page}: each link targets a file that is in the package`, async t => {
     const text = await readFile(join(packageRoot, page), 'utf8');
     for (const [, link = ''] of text.matchAll(/\]\((?!https?:)([^)]+)\)/g)) {
       const [file = '', anchor] = link.split('#');
@@ -38,7 +38,7 @@ t.test('the README is short', async t => {
   t.ok((await readFile(join(packageRoot, 'README.md'), 'utf8')).split('\n').length <= 150);
 });
 
-t.test('the example of a configuration is valid', async t => {
+t.test('the example configuration is valid', async t => {
   const page = await readFile(join(packageRoot, 'docs/configuration.md'), 'utf8');
   const cwd = t.testdir({ 'example.yaml': /^```yaml\n(.*?)^```$/ms.exec(page)?.[1] ?? '' });
   const { exit, stderr } = await runKubefault(['config', 'validate', 'example.yaml'], { cwd });

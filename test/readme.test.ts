@@ -31,7 +31,7 @@ t.test('the README shows what the example prints', async t => {
   }
 });
 
-t.test('the waivers in the docs are waivers of checks that there are', async t => {
+t.test('the waivers in the docs name existing checks', async t => {
   const page = await readFile(join(packageRoot, 'docs/waivers.md'), 'utf8');
   const shown = /^```yaml\n(waivers:.*?)^```$/ms.exec(page)?.[1] ?? '';
   const cwd = t.testdir({ 'waivers.yaml': shown });

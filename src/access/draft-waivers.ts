@@ -53,13 +53,13 @@ const describe = (accesses: readonly Access[]): string =>
  */
 export function validateDraftPath(path: string): void {
   if (!['.yaml', '.yml'].includes(extname(path)))
-    throw failure('ERR_WAIVERS_UNWRITABLE', { path, reason: 'its name must end in .yaml or .yml' });
+    throw failure('ERR_WAIVERS_UNWRITABLE', { path, reason: 'the file name must end in .yaml or .yml' });
   if (existsSync(path)) throw failure('ERR_NEW_EXISTS', { path });
 }
 
-const header = `# Drafted by kubefault doctor: what a run may not read. Granting it is better than accepting it.
-# Whoever accepts it fills in owner and until (2027-01-31); a file in which one of them is empty is refused.
-# A run names the entries that it had no use for: delete those.
+const header = `# Drafted by kubefault doctor: permissions that a run lacks. Prefer granting a permission to waiving it.
+# Fill in owner and until (2027-01-31) in each waiver. If either field is empty, the file is refused.
+# A run reports unused waivers. Delete these waivers.
 `;
 
 /**

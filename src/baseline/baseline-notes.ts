@@ -31,14 +31,15 @@ export function baselineNotes(
   const notes = [`Compared with a run on ${baseline.cluster} that ended at ${baseline.ended}.`];
   if (isOtherCluster(baseline, { cluster, clusterUid }))
     notes.push(
-      `That was another cluster, or has another name now: ${nameOf(baseline)} then, ${nameOf({ cluster, clusterUid })} now.`,
+      `The baseline is from another cluster, or the cluster was renamed: ${nameOf(baseline)} then, ${nameOf({ cluster, clusterUid })} now.`,
     );
   if (hasNewNamespaces)
-    notes.push(`That run looked at ${namespacesBefore.join(', ')} only: findings elsewhere count as new.`);
-  if (added.length > 0) notes.push(`Not in that run, so that all they say counts as new: ${listOf(added)}.`);
-  if (gone.length > 0) notes.push(`In that run, and not looked at now: ${listOf(gone)}.`);
+    notes.push(`The baseline covers ${namespacesBefore.join(', ')} only: findings elsewhere count as new.`);
+  if (added.length > 0)
+    notes.push(`Checks that are not in the baseline, so all their findings count as new: ${listOf(added)}.`);
+  if (gone.length > 0) notes.push(`Checks that are in the baseline and did not run now: ${listOf(gone)}.`);
   if (changed.length > 0)
-    notes.push(`Changed since, so that some findings may be new to them alone: ${listOf(changed)}.`);
+    notes.push(`Checks that changed since the baseline, which may explain new findings: ${listOf(changed)}.`);
   return notes;
 }
 

@@ -84,7 +84,7 @@ function notesOnReports(before: Report, after: Report): readonly string[] {
   const notes = baselineNotes(baselineOf(before), { cluster, clusterUid, checks, namespaces });
   const isWrongOrder = Date.parse(after.started) < Date.parse(before.started);
   return isWrongOrder
-    ? [...notes, 'The first report is the later one: fixed and new may be the wrong way round.']
+    ? [...notes, 'The first report is newer than the second: fixed and new findings may be swapped.']
     : notes;
 }
 
@@ -96,7 +96,7 @@ function exitOf(results: readonly CheckResult[], after: Report): Pick<Difference
   const incomplete = blockReasons.filter(reason => reason === 'could-not-tell').length;
   const reasons: string[] = [];
   if (failing > 0) reasons.push(`${checksHave(failing)} new findings of severity ${failOn} or worse`);
-  if (incomplete > 0) reasons.push(`${checksHave(incomplete)} something new that could not be told`);
+  if (incomplete > 0) reasons.push(`${checksHave(incomplete)} new inconclusive results`);
   if (failOn !== 'never') reasons.push(...absentIn(after));
   const exitWithoutFinding = reasons.length > 0 ? 3 : 0;
   return { exit: failing > 0 ? 1 : exitWithoutFinding, reasons };
@@ -132,7 +132,9 @@ const onlyRunBy = (report: Report, other: Report): readonly string[] => {
 /** Says why a report does not have a check. */
 const whyNotRun = ({ notSelected }: Report, check: string): string => {
   const skipped = notSelected.find(other => other.check === check);
-  return skipped ? `${check} did not run: ${skipped.reason}` : `${check} did not run: that run did not know it`;
+  return skipped
+    ? `${check} did not run: ${skipped.reason}`
+    : `${check} did not run: the check was not installed in that run`;
 };
 
 /**
@@ -140,7 +142,9 @@ const whyNotRun = ({ notSelected }: Report, check: string): string => {
  */
 function absentIn({ absent, exit, reasons, checks, failOn, failOnNew, shard }: Report): readonly string[] {
   const otherParts =
-    shard && shard.of > 1 ? [`the second report is part ${shard.index} of ${shard.of}: nobody looked at the rest`] : [];
+    shard && shard.of > 1
+      ? [`the second report is part ${shard.index} of ${shard.of}: the other parts were not examined`]
+      : [];
   if (absent) return [...otherParts, ...absent];
   // Old reports lack the member `absent`. If no check explains their exit code 3, `reasons` name the missing parts.
   const isExplained = checks.some(check => blockReason(check, failOn, failOnNew) === 'could-not-tell');

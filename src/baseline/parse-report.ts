@@ -16,7 +16,7 @@ import { type Baseline, baselineOf } from './baseline.ts';
 export function parseReport(text: string, name: string): Report {
   const content = parse(text, name);
   if (schemaOf(content) === 'urn:kubefault:baseline:1')
-    throw refused(name, 'it is a baseline, and a report is needed: a baseline has no texts');
+    throw refused(name, 'expected a report, found a baseline, which has no texts');
   return validateWholeRun('report', content, name);
 }
 
@@ -29,7 +29,8 @@ export function parseReports(text: string, name: string): readonly Report[] {
   const content = parse(text, name);
   const { reports } = content as { readonly reports?: unknown };
   if (schemaOf(content) !== 'urn:kubefault:reports:1') return [validateWithExitCode(content, name)];
-  if (!Array.isArray(reports) || reports.length === 0) throw refused(name, 'it is damaged: it holds no reports');
+  if (!Array.isArray(reports) || reports.length === 0)
+    throw refused(name, 'the file is damaged: it contains no reports');
   return reports.map((report, i) => validateWithExitCode(report, `${name} (report ${i + 1} of ${reports.length})`));
 }
 
@@ -41,7 +42,7 @@ function validateWithExitCode(content: unknown, name: string): Report {
   if (exitOfResults !== 0 && worstExit([exit, exitOfResults]) !== exit)
     throw refused(
       name,
-      `it contradicts itself: its run ended with ${exit}, and its checks would have ended it with ${exitOfResults}`,
+      `the report is inconsistent: its exit code is ${exit}, but its results give exit code ${exitOfResults}`,
     );
   return report;
 }
@@ -58,7 +59,7 @@ export function parseBaseline(text: string, name: string): Baseline {
       ? validateWholeRun('baseline', content, name)
       : baselineOf(validateWholeRun('report', content, name));
   if (!baseline.checks.some(({ verdict }) => verdict === 'pass' || verdict === 'fail'))
-    throw refused(name, 'no check in it came to a verdict: it says nothing of how things were');
+    throw refused(name, 'no check in the report passed or failed, so the report says nothing about the cluster');
   return baseline;
 }
 
@@ -69,13 +70,13 @@ interface Formats {
 
 /** Parses JSON. If the text also has other lines, such as progress after `2>&1`, finds the report between them. */
 function parse(text: string, name: string): unknown {
-  if (text.trim() === '') throw refused(name, 'it is empty');
+  if (text.trim() === '') throw refused(name, 'the file is empty');
   try {
     return JSON.parse(text);
   } catch (error) {
     const [report, ...others] = reportsIn(text);
     if (report !== undefined && others.length === 0) return report;
-    throw refused(name, `it is no JSON: ${reasonOf(error)}`);
+    throw refused(name, `the file is not valid JSON: ${reasonOf(error)}`);
   }
 }
 
@@ -99,7 +100,10 @@ function validateWholeRun<Format extends keyof Formats>(
   const valid = validate(format, content, name);
   // All other exit codes mean that the run ended before its time.
   if ('exit' in valid && ![0, 1, 3].includes(valid.exit))
-    throw refused(name, `its run ended with ${valid.exit}${valid.exit > 4 ? ', interrupted' : ''}: it is not whole`);
+    throw refused(
+      name,
+      `the run exited with code ${valid.exit}${valid.exit > 4 ? ', interrupted' : ''}: the report is incomplete`,
+    );
   return valid;
 }
 
@@ -109,25 +113,29 @@ function validate<Format extends keyof Formats>(format: Format, content: unknown
   if (found === 'urn:kubefault:reports:1')
     throw refused(
       name,
-      'it holds the reports of several clusters: kubefault report FILE --cluster NAME -o json takes one out',
+      'the file contains reports of several clusters: kubefault report FILE --cluster NAME -o json extracts one report',
     );
   if (found !== `urn:kubefault:${format}:1`)
     throw refused(
       name,
-      `it is no ${format === 'report' ? 'report' : 'report or baseline'} of this kubefault: "$schema" is ${(JSON.stringify(found) ?? 'missing').slice(0, 60)}, and not "urn:kubefault:report:1"`,
+      `the file is not a ${format === 'report' ? 'report' : 'report or baseline'} of this kubefault: "$schema" is ${(JSON.stringify(found) ?? 'missing').slice(0, 60)}, and not "urn:kubefault:report:1"`,
     );
   const { schemaVersion } = content as { readonly schemaVersion?: unknown };
   if (!/^1\.\d+$/.test(String(schemaVersion)))
-    throw refused(name, `its schemaVersion is ${JSON.stringify(schemaVersion) ?? 'missing'}; this kubefault reads 1.x`);
+    throw refused(name, `schemaVersion is ${JSON.stringify(schemaVersion) ?? 'missing'}; this kubefault reads 1.x`);
   const matchesSchema = schemaValidator(format);
   if (!matchesSchema(content)) {
     const [error] = matchesSchema.errors ?? [];
-    throw refused(name, `it is damaged: ${error?.instancePath || 'the whole'} ${error?.message ?? 'is not valid'}`);
+    throw refused(
+      name,
+      `the file is damaged: ${error?.instancePath || 'the document'} ${error?.message ?? 'is not valid'}`,
+    );
   }
   const valid = content as Formats[Format];
   const ids = valid.checks.map(check => ('check' in check ? check.check.id : check.id));
   const duplicate = ids.find((id, i) => ids.indexOf(id) !== i);
-  if (duplicate !== undefined) throw refused(name, `it has the check ${duplicate} twice: it is not of one run`);
+  if (duplicate !== undefined)
+    throw refused(name, `the report contains the check ${duplicate} twice, so it is not from a single run`);
   return valid;
 }
 

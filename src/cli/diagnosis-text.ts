@@ -25,7 +25,7 @@ export function diagnosisText(diagnosis: Diagnosis, { color }: { readonly color:
 
 /** `kubectl apply` replaces the rules of an existing role. `reconcile` adds rules to the role. */
 const howToGrant =
-  'What to grant; an administrator hands it to kubectl auth reconcile -f - (-o yaml prints just this):';
+  'Missing roles. An administrator applies them with kubectl auth reconcile -f - (-o yaml prints only the roles):';
 
 /** The first lines: whether a run would block, the cluster, the user, the number of uncertain checks, and warnings. */
 function summary(
@@ -40,7 +40,7 @@ function summary(
   const who =
     'user' in identity
       ? `as ${identity.user}${identity.groups.length > 0 ? `, in groups ${identity.groups.join(', ')}` : ''}`
-      : `the server did not say who you are: ${identity.unknown}`;
+      : `the API server did not identify the user: ${identity.unknown}`;
   const blocking = inconclusive.filter(({ blocks }) => blocks).length;
   return [
     `${headline}  ${oneLine(`context ${target.context} (${target.server}, ${target.version})`)}`,
@@ -96,5 +96,5 @@ function describeAccesses(accesses: readonly Access[]): readonly string[] {
 /** One line for each reason why checks are not selected. */
 const linesOfNotSelected = ({ notSelected }: Diagnosis): string[] =>
   [...groupBy(notSelected, ({ reason }) => reason)].map(
-    ([reason, checks]) => `Not asked for: ${checks.length} ${checks.length === 1 ? 'check' : 'checks'}: ${reason}`,
+    ([reason, checks]) => `Not selected: ${checks.length} ${checks.length === 1 ? 'check' : 'checks'}: ${reason}`,
   );

@@ -88,17 +88,19 @@ function warningsAbout({
 }): readonly string[] {
   const warnings: string[] = [];
   if (isAnonymous)
-    warnings.push('the server takes you for nobody: your credentials do not reach it; grant nothing to that user');
+    warnings.push(
+      'the API server treats you as anonymous: your credentials do not reach it. Do not grant permissions to that user',
+    );
   const unanswered = accesses.filter(({ outcome }) => outcome === 'unknown').length;
   if (unanswered > 0)
     warnings.push(
-      `the server did not answer ${unanswered} of ${accesses.length} questions; kubefault rbac prints the whole role`,
+      `the server did not answer ${unanswered} of ${accesses.length} access reviews; kubefault rbac prints the complete role`,
     );
   if (nodes !== 'allowed')
-    warnings.push('a run that sees no Ready Node ends with 3 whatever --fail-on says, and no waiver covers that');
+    warnings.push('a run that sees no Ready Node exits with code 3, regardless of --fail-on and waivers');
   if (ahead !== null && Math.abs(ahead) > largestDifference)
     warnings.push(
-      `the server's clock is ${formatDuration(Math.abs(ahead))} ${ahead > 0 ? 'ahead of' : 'behind'} that of this machine: verdicts go by the server's, and tokens and certificates may be refused`,
+      `the server's clock is ${formatDuration(Math.abs(ahead))} ${ahead > 0 ? 'ahead of' : 'behind'} that of this machine: verdicts use the server's clock, and tokens and certificates may be refused`,
     );
   return warnings;
 }
@@ -116,8 +118,9 @@ function notesAbout({
   readonly namespaces: readonly string[] | undefined;
 }): readonly string[] {
   const notes: string[] = [];
-  if (isUnbound) notes.push('The roles are not bound to anybody yet.');
-  if (namespaces) notes.push(`A check that has to look beyond ${namespaces.join(', ')} is inconclusive where it does.`);
-  notes.push('A prediction: what a check never has to look at, it does not miss. The run itself decides.');
+  if (isUnbound) notes.push('The roles have no binding yet.');
+  if (namespaces)
+    notes.push(`A check that must read outside of ${namespaces.join(', ')} is inconclusive for the affected objects.`);
+  notes.push('This is a prediction: a denied permission matters only if a check needs it during the run.');
   return notes;
 }

@@ -56,15 +56,15 @@ function sectionsOf(
     New: withoutEffects(added, causes).map(({ effects, ...finding }) =>
       itemOf(finding.blocks ? '✗' : '·', finding, effects),
     ),
-    'Gone, but not looked at': notLookedAt.map(finding => itemOf('?', finding, 0, `: ${finding.reason}`)),
+    'Gone, but not examined again': notLookedAt.map(finding => itemOf('?', finding, 0, `: ${finding.reason}`)),
     Fixed: fixed.map(finding => itemOf('✓', finding)),
-    'Still there': withoutEffects(remaining, causes).map(({ effects, ...finding }) => itemOf('·', finding, effects)),
-    'Other verdicts': verdicts.map(({ check, from, to, blocks }) => {
+    'Still present': withoutEffects(remaining, causes).map(({ effects, ...finding }) => itemOf('·', finding, effects)),
+    'Changed verdicts': verdicts.map(({ check, from, to, blocks }) => {
       const markOfBlocking = to === 'fail' ? '✗' : '?';
       return plainItem(blocks ? markOfBlocking : '·', `${check}: ${from}, now ${to}`);
     }),
-    'Ran in one of the two only': ranOnce.map(({ check, in: report, reason }) =>
-      plainItem('·', `${check}: in the ${report} one; ${reason}`),
+    'Ran in only one report': ranOnce.map(({ check, in: report, reason }) =>
+      plainItem('·', `${check}: in the ${report} report; ${reason}`),
     ),
   };
   return Object.entries(sections).filter(([, items]) => items.length > 0);

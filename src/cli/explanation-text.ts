@@ -86,9 +86,9 @@ function describeExamination({ reported, skipped, undecided, gaps, error }: Trac
     ...[...skipped.keys()].map(reason => `not applicable: it ${reason}`),
     ...[...undecided.keys()].map(reason => `cannot tell: ${reason}`),
     ...gaps.map(({ detail, remedy }) => `cannot tell: ${detail}${remedy ? ` (${remedy})` : ''}`),
-    ...(error === undefined ? [] : [`the check broke: ${error instanceof Error ? error.message : 'it threw'}`]),
+    ...(error === undefined ? [] : [`the check crashed: ${error instanceof Error ? error.message : 'unknown error'}`]),
   ];
-  return lines.length > 0 ? lines : ['nothing: it is as it should be'];
+  return lines.length > 0 ? lines : ['nothing: the object is healthy'];
 }
 
 /** The text of a finding, then its message, age and state, its related objects and its evidence. */

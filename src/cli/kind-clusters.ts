@@ -32,7 +32,7 @@ export async function withKindErrors<T>(act: () => Promise<T>): Promise<T> {
 /** Deletes the clusters of runs that were killed. */
 export async function deleteAbandonedClusters(kind: Kind): Promise<void> {
   for (const name of await kind.sweep(ownedPrefix))
-    process.stderr.write(`kubefault: deleted ${name}, which a run had left behind\n`);
+    process.stderr.write(`kubefault: deleted ${name}, which an earlier run left behind\n`);
 }
 
 /** Reads a kind configuration. kind itself validates the content. */

@@ -20,10 +20,15 @@ export interface BundleFlags {
 /** Adds the options that select the configuration and the plugins. */
 export function bundleOptions(command: Command): Command {
   return command
-    .addOption(envOption('-c, --config <file>', 'default: the nearest kubefault.config.{ts,js,yaml,json} upwards'))
+    .addOption(
+      envOption(
+        '-c, --config <file>',
+        'default: the nearest kubefault.config.{ts,js,yaml,json} in this folder or a parent folder',
+      ),
+    )
     .option('--no-config', 'use no configuration file')
     .addOption(
-      envOption('--plugin <name>', 'a package or folder with further checks (repeatable)').argParser(repeatable),
+      envOption('--plugin <name>', 'a package or folder with additional checks (repeatable)').argParser(repeatable),
     );
 }
 

@@ -59,7 +59,7 @@ function parseResource(text: string): CustomResource {
     /^([a-z0-9-]+(?:\.[a-z0-9-]+)+)\/(v[a-z0-9]+)\/([A-Z][A-Za-z0-9]*)$/.exec(text) ?? [];
   if (kind) return { group, version, kind };
   throw failure('ERR_USAGE', {
-    detail: `a custom resource is called <group>/<version>/<Kind>, such as cert-manager.io/v1/Certificate; found "${text}"`,
+    detail: `a custom resource has the form <group>/<version>/<Kind>, such as cert-manager.io/v1/Certificate; found "${text}"`,
     command: 'new check',
   });
 }

@@ -22,7 +22,7 @@ export function envOption(flags: string, text: string): Option {
 function isTrue(name: string, value: string): boolean {
   if (/^(true|1|yes|on)$/i.test(value)) return true;
   if (/^(false|0|no|off)$/i.test(value)) return false;
-  throw failure('ERR_USAGE', { detail: `${name} is true or false, found "${value}"`, command: 'run' });
+  throw failure('ERR_USAGE', { detail: `${name} must be true or false, found "${value}"`, command: 'run' });
 }
 
 /** The environment variable of an option: `KUBEFAULT_REQUEST_TIMEOUT` for `--request-timeout`. */
@@ -38,19 +38,20 @@ export function clusterOption(flags: string, text: string): Option {
 /** Creates a `clusterOption` that can be given only once. Otherwise only the last cluster would be examined. */
 export const oneClusterOption = (flags: string, text: string): Option =>
   clusterOption(flags, text).argParser((value: string, before?: unknown) => {
-    if (before !== undefined) throw new InvalidArgumentError(`It is given twice, and ${before} would not be examined.`);
+    if (before !== undefined)
+      throw new InvalidArgumentError(`The flag is given twice, so ${before} would not be examined.`);
     return notEmpty(value);
   });
 
 function notEmpty(value: string): string {
-  if (value === '') throw new InvalidArgumentError('It is empty, and the default may be another cluster.');
+  if (value === '') throw new InvalidArgumentError('The value is empty, and the default may be another cluster.');
   return value;
 }
 
 /** Parses a whole number above 0. */
 export function parseCount(value: string): number {
   const number = Number(value);
-  if (!Number.isInteger(number) || number < 1) throw new InvalidArgumentError('It takes a whole number above 0.');
+  if (!Number.isInteger(number) || number < 1) throw new InvalidArgumentError('Expected an integer above 0.');
   return number;
 }
 
@@ -63,7 +64,7 @@ export function commaSeparated(value: string, before: readonly string[] = []): r
     .split(',')
     .map(part => part.trim())
     .filter(Boolean);
-  if (parts.length === 0) throw new InvalidArgumentError('It is empty.');
+  if (parts.length === 0) throw new InvalidArgumentError('The value is empty.');
   return [...before, ...parts];
 }
 
@@ -83,6 +84,6 @@ export function durationOf(text: string | undefined, flag: string, command = 'ru
       command,
     });
   if (milliseconds === 0 && flag.endsWith('timeout'))
-    throw failure('ERR_USAGE', { detail: `${flag} 0s leaves no time for anything`, command });
+    throw failure('ERR_USAGE', { detail: `${flag} must be longer than 0s`, command });
   return milliseconds;
 }

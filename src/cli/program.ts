@@ -40,7 +40,7 @@ const commands: Readonly<Record<string, { readonly summary: string; readonly loa
   },
   config: { summary: 'print and validate the configuration', load: () => import('./commands/config.ts') },
   schema: { summary: 'print the JSON Schema of a file', load: () => import('./commands/schema.ts') },
-  completion: { summary: 'print the completion of a shell', load: () => import('./commands/completion.ts') },
+  completion: { summary: 'print the completion script for a shell', load: () => import('./commands/completion.ts') },
   new: { summary: 'write a new check from the template', load: () => import('./commands/new.ts') },
   version: { summary: 'print the version', load: () => import('./commands/version.ts') },
 };
@@ -54,7 +54,7 @@ const exitCodes = `
 Exit codes:
   0    nothing blocks
   1    a finding blocks
-  2    usage or configuration, nothing selected, a report that cannot be written
+  2    usage or configuration error, no check selected, or a report cannot be written
   3    could not tell: unreachable, or what could not be seen may hide a problem
   4    internal error
   130  interrupted (143: terminated)`;
@@ -76,7 +76,7 @@ export async function runProgram(argv: readonly string[]): Promise<number> {
   try {
     for (const [name, { summary, load }] of Object.entries(commands)) {
       const command = program.command(name).description(summary);
-      command.showHelpAfterError(`  ${program.name()} ${name} --help prints what it takes`);
+      command.showHelpAfterError(`  ${program.name()} ${name} --help prints the arguments and options`);
       if (called === name || (called === 'help' && argv.includes(name)))
         (await load()).define(command, code => (exit = code));
     }

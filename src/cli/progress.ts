@@ -55,7 +55,7 @@ export class Progress {
       if (this.#isTerminal) this.say(`${++this.#done}/${this.#total} ${verdict} ${check.id}`);
     } else if (event.type === 'settle') {
       this.#showBlocking(event.blocks);
-      const [first = 'what could not be decided at once'] = event.on;
+      const [first = 'undecided checks'] = event.on;
       const others = event.unsettled > 1 ? ` and ${event.unsettled - 1} more` : '';
       const text = `waiting until ${event.until.slice(11, 19)}Z at most for ${first}${others}`;
       // A log gets one line for the whole wait. The next reminder tells what is new.
@@ -73,7 +73,7 @@ export class Progress {
     for (const problem of problems) {
       if (this.#blocking.has(problem)) continue;
       if (this.#blocking.size === 0)
-        process.stderr.write('\r\u001b[KBlocks already. Ctrl-C ends the wait with a full report.\n');
+        process.stderr.write('\r\u001b[KA finding already blocks. Ctrl-C ends the wait with a full report.\n');
       this.#blocking.add(problem);
       process.stderr.write(`\r\u001b[K  ${oneLine(problem)}\n`);
     }

@@ -32,7 +32,7 @@ export const reportOptions = (command: Command): Command =>
     .addOption(
       envOption('--color <when>', 'colours on the console').choices(['auto', 'always', 'never']).default('auto'),
     )
-    .addOption(envOption('-v, --verbose', 'list all findings on the console, also equal ones'));
+    .addOption(envOption('-v, --verbose', 'list all findings on the console, including identical findings'));
 
 /**
  * Collects the values of `--reporter`. An environment variable separates reporters by commas. A file name can contain a

@@ -38,7 +38,7 @@ export function runOptions(command: Command): Command {
     .addOption(
       oneClusterOption(
         '--kind-cluster [name|file]',
-        'a kind cluster by its name. Without a name or with a definition, a new cluster for this run',
+        'an existing kind cluster by name. Without a value, or with a kind configuration file, a new cluster for this run',
       ).conflicts(['kubeconfig', 'context', 'inCluster', 'snapshot']),
     )
     .addOption(
@@ -91,7 +91,7 @@ export function runOptions(command: Command): Command {
   reportOptions(command)
     .addOption(envOption('--record <file>', 'write a redacted recording of the cluster, for --snapshot'))
     .addOption(
-      envOption('--reproducible', 'leave out times of this machine, so that equal clusters give equal reports'),
+      envOption('--reproducible', 'omit the times of this machine, so that identical clusters give identical reports'),
     )
     .addOption(envOption('-q, --quiet', 'print no progress'))
     .optionsGroup('Limits:')
@@ -104,7 +104,7 @@ export function runOptions(command: Command): Command {
 function parseShard(value: string): Shard {
   const [, index, of] = /^(\d{1,4})\/(\d{1,4})$/.exec(value) ?? [];
   if (!(Number(index) >= 1 && Number(index) <= Number(of)))
-    throw new InvalidArgumentError('It takes i/n with 1 <= i <= n: 2/4 is the second of four parts.');
+    throw new InvalidArgumentError('Expected i/n with 1 <= i <= n: 2/4 is the second of four parts.');
   return { index: Number(index), of: Number(of) };
 }
 
@@ -135,10 +135,11 @@ export function contextsOf(
   const { clusterName, record, history, baseline } = flags;
   const flagsForOneCluster = { 'cluster-name': clusterName, record, history, baseline };
   const [wrongFlag] = Object.entries(flagsForOneCluster).find(([, value]) => value !== undefined) ?? [];
-  if (wrongFlag) throw usageError(`--${wrongFlag} is of one cluster, and ${contexts.length} contexts are given`);
+  if (wrongFlag)
+    throw usageError(`--${wrongFlag} applies to a single cluster, but ${contexts.length} contexts are given`);
   if (!shard) return { selected: contexts, fleet: contexts };
   if (shard.of > contexts.length)
-    throw usageError(`--shard ${shard.index}/${shard.of}: there are only ${contexts.length} contexts to deal out`);
+    throw usageError(`--shard ${shard.index}/${shard.of}: there are only ${contexts.length} contexts to distribute`);
   // The first context belongs to part 1, the second context to part 2, and so on, again and again.
   return { selected: contexts.filter((_, i) => (i % shard.of) + 1 === shard.index), fleet: contexts };
 }

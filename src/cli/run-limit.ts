@@ -17,7 +17,7 @@ export class RunLimit {
   /** `text` is the limit as the user wrote it. */
   constructor(milliseconds: number, text: string, interruption: AbortSignal) {
     this.#remaining = Math.min(milliseconds, longestTimer);
-    this.#message = `the run reached its limit of ${text} (--run-timeout)`;
+    this.#message = `the run timed out after ${text} (--run-timeout)`;
     this.signal = AbortSignal.any([interruption, this.#timeout.signal]);
     // Every request listens to this signal, so turn off Node's warning about leaked listeners.
     setMaxListeners(0, this.signal);

@@ -53,7 +53,7 @@ export const scopeOptions = (command: Command): Command =>
 
 function validSelector(value: string): string {
   if (parseSelector(value)) return value;
-  throw new InvalidArgumentError('It takes labels as kubectl does: app=cart,tier!=test or "env in (a,b)".');
+  throw new InvalidArgumentError('Expected a label selector as for kubectl: app=cart,tier!=test or "env in (a,b)".');
 }
 
 /** Adds the options that permit reading more than the objects of the API. */
@@ -75,7 +75,7 @@ function parseCapabilities(value: string, before: readonly string[] = []): reado
   const unknown = all.find(name => !(capabilities as readonly string[]).includes(name));
   if (unknown !== undefined)
     throw new InvalidArgumentError(
-      `"${unknown}" is none of ${capabilities.join(', ')}${nearestHint(unknown, capabilities)}.`,
+      `"${unknown}" is not one of ${capabilities.join(', ')}${nearestHint(unknown, capabilities)}.`,
     );
   return all;
 }

@@ -35,7 +35,7 @@ export const targetOptions = (command: Command, clusters: 'one' | 'several' = 'o
 
 /** The option for the image of Pods that `--allow probe` starts. */
 export const probeImageOption = (): Option =>
-  envOption('--probe-image <image>', 'an image with Node.js for --allow probe (default on kind: that of kubefault)');
+  envOption('--probe-image <image>', 'an image with Node.js for --allow probe (default on kind: the kubefault image)');
 
 /** Adds the options for `--allow probe` and `--allow metrics`. */
 export const capabilityDetailOptions = (command: Command): Command =>
@@ -49,24 +49,24 @@ export const capabilityDetailOptions = (command: Command): Command =>
     .addOption(
       envOption(
         '--prometheus <url>',
-        'a Prometheus that has the metrics for --allow metrics (default: the API server itself)',
+        'the URL of a Prometheus with the metrics for --allow metrics (default: the API server itself)',
       ).argParser(parseAddress),
     );
 
 function parseAddress(value: string): string {
   if (URL.canParse(value) && /^https?:$/.test(new URL(value).protocol)) return value;
-  throw new InvalidArgumentError('It takes a URL of http or https.');
+  throw new InvalidArgumentError('Expected an http or https URL.');
 }
 
 /** Adds the options that limit requests. */
 export const requestOptions = (command: Command): Command =>
   command
     .addOption(envOption('--request-timeout <duration>', 'the time limit of one request (default: 60s)'))
-    .addOption(envOption('--qps <number>', 'the most requests in a second').argParser(parsePositive));
+    .addOption(envOption('--qps <number>', 'the maximum number of requests per second').argParser(parsePositive));
 
 function parsePositive(value: string): number {
   const number = Number(value);
-  if (!(number > 0 && Number.isFinite(number))) throw new InvalidArgumentError('It takes a number above 0.');
+  if (!(number > 0 && Number.isFinite(number))) throw new InvalidArgumentError('Expected a number above 0.');
   return number;
 }
 

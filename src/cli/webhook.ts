@@ -28,7 +28,7 @@ export async function postToWebhook(
 ): Promise<void> {
   const url = URL.canParse(address) ? new URL(address) : undefined;
   if (!url || !/^https?:$/.test(url.protocol))
-    throw failure('ERR_USAGE', { detail: '--webhook takes a URL of http or https', command: 'diff' });
+    throw failure('ERR_USAGE', { detail: '--webhook takes an http or https URL', command: 'diff' });
   const isForSlack = (format ?? (url.hostname === 'hooks.slack.com' ? 'slack' : 'json')) === 'slack';
   const body = isForSlack ? { text: slackText(text) } : { text, ...data };
   const proxy = proxyOfEnvironment(address);
@@ -48,7 +48,7 @@ export async function postToWebhook(
   // Many servers repeat the path in their answer.
   const secrets = [url.pathname, url.search].filter(({ length }) => length > 1);
   const answer = secrets.reduce((text, secret) => text.replaceAll(secret, '...'), await response.text());
-  throw refuse(`it answered ${response.status} ${answer.slice(0, 200)}`.trim());
+  throw refuse(`the response was ${response.status} ${answer.slice(0, 200)}`.trim());
 }
 
 /**

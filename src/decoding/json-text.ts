@@ -18,7 +18,7 @@ export function afterValue(json: Buffer, start: number): number {
     else if (byte === openObject || byte === openList) depth++;
     else if (isClosing && --depth === 0) return at + 1;
   }
-  throw new SyntaxError('the text ends within a value');
+  throw new SyntaxError('unexpected end of JSON in a value');
 }
 
 /** Returns the offset behind the string that begins at `start`. */
@@ -29,7 +29,7 @@ function afterString(json: Buffer, start: number): number {
     // The byte behind a backslash is escaped, so that it ends no string.
     if (byte === backslash) at++;
   }
-  throw new SyntaxError('the text ends within a string');
+  throw new SyntaxError('unexpected end of JSON in a string');
 }
 
 /** The first bytes of strings, numbers and booleans. */

@@ -53,7 +53,7 @@ export class ListReader {
       // Parses the text behind the items, only to find broken JSON there.
       JSON.parse(`{"items":[${items.toString('utf8', end)}`);
     } catch (error) {
-      if (error instanceof SyntaxError) throw new Malformed(`broken JSON: ${error.message}`);
+      if (error instanceof SyntaxError) throw new Malformed(`invalid JSON: ${error.message}`);
       throw error;
     }
   }

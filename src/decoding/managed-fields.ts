@@ -21,7 +21,7 @@ export function fieldNamesAt(json: Buffer, start: number): { readonly names: rea
       if (depth === 1 && json[at + 1] === colon) text += `${text && ','}${json.toString('utf8', startOfName, at + 1)}`;
     } else if (byte === openObject) depth++;
     else if (byte === closeObject) depth--;
-    else if (byte === undefined) throw new SyntaxError('the text ends within a value');
+    else if (byte === undefined) throw new SyntaxError('unexpected end of JSON in a value');
     at++;
   } while (depth > 0);
   let names = lists.get(text);

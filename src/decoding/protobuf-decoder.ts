@@ -67,11 +67,11 @@ export class ProtobufDecoder {
       if (part === 'left-out') reader.skip(tag);
       else if (part.shape === 'one') part.sent = this.#value(part, tag);
       else if (part.sent === undefined) part.sent = this.#repeated(part, tag, end);
-      else throw new UnknownField('the items of a list do not follow each other');
+      else throw new UnknownField('the items of a list are not consecutive');
       // The metadata come first.
       if (members === this.#members && part === all[0]) this.#rules.owner = this.#rules.nameInKeeps(part.sent);
     }
-    if (reader.at > end) throw new Malformed('broken protobuf: a part ends behind the object');
+    if (reader.at > end) throw new Malformed('invalid protobuf: a field extends beyond the object');
     const object = new members.PlainObject();
     for (const part of all) {
       const isSent = part.sent !== undefined;

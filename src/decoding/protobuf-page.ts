@@ -30,7 +30,7 @@ export function readProtobufPage(answer: Buffer): Page {
     reader.at = end;
   }
   const inList = new ProtobufReader(list);
-  if (list[0] !== tagOfMetadata) throw new Malformed('broken protobuf: the list has no metadata');
+  if (list[0] !== tagOfMetadata) throw new Malformed('invalid protobuf: the list has no metadata');
   inList.at++;
   const [, , resourceVersion = '', token = '', remainingItemCount] = inList.smallMessage(inList.end());
   const metadata = {
@@ -45,7 +45,7 @@ export function readProtobufPage(answer: Buffer): Page {
 export function* itemsIn(items: Buffer): Generator<{ readonly start: number; readonly end: number }> {
   const reader = new ProtobufReader(items);
   while (reader.at < items.length) {
-    if (items[reader.at++] !== tagOfItem) throw new Malformed('broken protobuf: expected an item');
+    if (items[reader.at++] !== tagOfItem) throw new Malformed('invalid protobuf: expected an item');
     const end = reader.end();
     yield { start: reader.at, end };
     reader.at = end;

@@ -21,7 +21,7 @@ export class ProtobufReader {
     if (byte !== undefined && byte < 128) return byte;
     let value = 0;
     for (let factor = 1; ; factor *= 128) {
-      if (byte === undefined || factor > 2 ** 63) throw new Malformed('broken protobuf: a number does not end');
+      if (byte === undefined || factor > 2 ** 63) throw new Malformed('invalid protobuf: a varint is not terminated');
       value += (byte & 127) * factor;
       if (byte < 128) return value;
       byte = bytes[this.at++];
@@ -42,7 +42,7 @@ export class ProtobufReader {
   end(): number {
     const length = this.varint();
     const end = this.at + length;
-    if (end > this.bytes.length) throw new Malformed('broken protobuf: a part ends behind the answer');
+    if (end > this.bytes.length) throw new Malformed('invalid protobuf: a field extends beyond the response');
     return end;
   }
 

@@ -24,7 +24,7 @@ export const ApiServerCertificate = defineDocument<Record<never, never>, ApiServ
     const { subject, issuer, names, begins, ends } = objectIn(json) as Partial<ApiServerCertificate>;
     const hasTimes = [begins, ends].every(time => !Number.isNaN(Date.parse(time ?? '')));
     if (!hasTimes || begins === undefined || ends === undefined || !Array.isArray(names))
-      return unseen('malformed', 'expected the names, the beginning and the end of a certificate');
+      return unseen('malformed', 'expected the names and the validity period of a certificate');
     return { subject: subject ?? '', issuer: issuer ?? '', names, begins, ends };
   },
 });

@@ -28,7 +28,7 @@ export const EventsOf = defineDocument<Ref, readonly Event[]>()({
     })}`,
   decode: ({ json }, unseen) => {
     const { items, metadata = {} } = objectIn(json) as { items?: unknown; metadata?: { continue?: string } };
-    if (!Array.isArray(items)) throw new Malformed('the items are no list');
+    if (!Array.isArray(items)) throw new Malformed('items is not an array');
     if (metadata.continue) return unseen('truncated', `there are more than ${mostEvents} events`);
     return items as readonly Event[];
   },

@@ -46,7 +46,7 @@ export const ProbePlaces = defineDocument<Record<never, never>, ProbePlaces>()({
     const { places, failed = [], nodes } = objectIn(json) as Partial<ProbePlaces>;
     const isComplete =
       places?.length && places.every(({ node, address }) => node && address) && Number.isInteger(nodes);
-    if (!isComplete) throw new Malformed('expected places with node and address, and the number of Nodes');
+    if (!isComplete) throw new Malformed('expected origins with node and address, and the number of Nodes');
     return { places, failed, nodes: nodes ?? 0 };
   },
 });
@@ -112,7 +112,7 @@ export const ProbeLookup = defineDocument<LookupKey, Lookup>()({
   decode: ({ json }) => {
     const { asked, addresses, failures } = objectIn(json) as Partial<Lookup>;
     if (!asked || !addresses || !failures || addresses.length + failures.length === 0)
-      throw new Malformed('expected asked, and addresses or failures');
+      throw new Malformed('expected the fields asked, and addresses or failures');
     return { asked, addresses, failures };
   },
 });

@@ -69,7 +69,7 @@ export class Table {
     const count = [...this.#byName.values()].reduce((left, { size }) => left - size, this.objects.length);
     if (count === 0) return undefined;
     const { id, plural } = this.resource;
-    return { of: id, reason: 'malformed', detail: `the list of ${plural} has ${count} objects more than once` };
+    return { of: id, reason: 'malformed', detail: `the list of ${plural} has ${count} duplicate objects` };
   }
 
   /**

@@ -72,7 +72,7 @@ export class DocumentReader {
       else this.#parseDocument();
     }
     if (this.#length > largestFile)
-      throw new BrokenFile('only a List in JSON may be longer than 2 GiB', { line: this.#lineBreaks + 1, column: 1 });
+      throw new BrokenFile('only a List in JSON may be larger than 2 GiB', { line: this.#lineBreaks + 1, column: 1 });
   }
 
   /**

@@ -53,7 +53,7 @@ export class KubectlLogs {
     if (mark === undefined) return undefined;
     if (mark === 'END' || this.#containers.has(container))
       throw new BrokenFile(
-        `the log of container ${container} has marks of kubectl in it: record it with --output-directory`,
+        `the log of container ${container} contains START or END markers of kubectl: record the cluster with --output-directory`,
         placeAt(text, start),
       );
     this.#containers.add(container);
@@ -61,7 +61,7 @@ export class KubectlLogs {
     const endMarkStart = text.indexOf(endMark, start);
     if (endMarkStart < 0)
       throw new BrokenFile(
-        `it ends too early (it was cut off): the log of container ${container} has no end`,
+        `the file is truncated: the log of container ${container} has no END marker`,
         placeAt(text, text.length),
       );
     const end = endMarkStart + endMark.length;

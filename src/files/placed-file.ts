@@ -37,10 +37,10 @@ export function readPlacedFile(
     for (const { pos, message } of errors) throw refused(pos[0], message.split(' at line')[0] ?? '');
   // Empty documents are ignored, because editors and scripts leave `---` at the end.
   const [document = new Document(null), second] = documents.filter(({ contents }) => !isEmpty(contents));
-  if (second) throw refused(second.range[0], 'it holds several documents, and one is needed');
+  if (second) throw refused(second.range[0], 'expected one YAML document, found several');
   visit(document, {
     Alias: (_, { range }) => {
-      throw refused(range?.[0] ?? 0, 'an alias; write the value itself');
+      throw refused(range?.[0] ?? 0, 'YAML aliases are not supported; write the value itself');
     },
   });
   return {

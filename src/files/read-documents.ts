@@ -230,7 +230,7 @@ class Splitter {
     const [tail = {}] = this.#parse(afterItems, end) as readonly object[];
     const repeatedKey = Object.keys(tail).find(key => key in (head ?? {}));
     if (repeatedKey !== undefined)
-      throw new BrokenFile(`${repeatedKey} is there twice`, placeAt(this.#text, afterItems));
+      throw new BrokenFile(`${repeatedKey} is a duplicate key`, placeAt(this.#text, afterItems));
     return [{ ...head, items: this.#parseItems(items, afterItems), ...tail }];
   }
 
@@ -251,7 +251,7 @@ class Splitter {
   #parse(start: number, end: number): readonly unknown[] {
     try {
       if (end - start >= longestText)
-        throw new BrokenFile('a part of it is longer than 512 MiB', { line: 1, column: 1 });
+        throw new BrokenFile('a part of the file is larger than 512 MiB', { line: 1, column: 1 });
       const text = this.#text.toString('utf8', start, end);
       // The YAML parser drops `null`, but here it is a document.
       return text.trim() === 'null' ? [null] : readYaml(text);

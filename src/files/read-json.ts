@@ -80,7 +80,7 @@ function readAtOnce(text: Buffer, start: number): JsonValue {
   try {
     return { value: JSON.parse(text.toString('utf8', start, end)), end };
   } catch (error) {
-    throw new BrokenFile(`it is no JSON: ${(error as Error).message}`, placeAt(text, start));
+    throw new BrokenFile(`the file is not valid JSON: ${(error as Error).message}`, placeAt(text, start));
   }
 }
 
@@ -93,8 +93,8 @@ export function afterSpace(text: Buffer, start: number): number {
 
 /** Returns the error for a text that ends within a value. */
 const cutOff = (text: Buffer): BrokenFile =>
-  new BrokenFile('it ends too early (it was cut off): its JSON has no end', placeAt(text, text.length));
+  new BrokenFile('the file is truncated: unexpected end of JSON', placeAt(text, text.length));
 
 /** Returns the error for a text that has something else than `what` at this offset. */
 const expected = (text: Buffer, at: number, what: string): BrokenFile =>
-  at >= text.length ? cutOff(text) : new BrokenFile(`it is no JSON: expected ${what}`, placeAt(text, at));
+  at >= text.length ? cutOff(text) : new BrokenFile(`the file is not valid JSON: expected ${what}`, placeAt(text, at));

@@ -27,13 +27,13 @@ export function readYaml(text: string): readonly unknown[] {
 function refuseTemplate(documents: readonly unknown[], text: string): void {
   if (!JSON.stringify(documents).includes('"[object Object]":')) return;
   const line = text.slice(0, text.indexOf('{{')).split('\n').length;
-  throw new BrokenFile('it is a template, and not what is made of one', { line, column: 1 });
+  throw new BrokenFile('the file is an unrendered template', { line, column: 1 });
 }
 
 /** Refuses aliases of aliases: a few lines can stand for billions of objects. */
 function refuseAliasBomb(documents: readonly unknown[], text: string): void {
   if (sizeOf(documents, new Map()) > 10 * text.length)
-    throw new BrokenFile('its aliases stand for far more than the file holds', { line: 1, column: 1 });
+    throw new BrokenFile('the YAML aliases expand to far more than the size of the file', { line: 1, column: 1 });
 }
 
 /**

@@ -26,8 +26,8 @@ const unpackedLimit = (packed: number): number =>
 export function sizeProblem(bytes: number, packed = bytes): string | undefined {
   if (bytes <= unpackedLimit(packed)) return undefined;
   return bytes > largestRecording
-    ? `it holds more than ${largestRecording / gibibyte} GiB: name a folder with the lists alone`
-    : `it unpacks to more than ${largestRatio} times its size, as no recording does`;
+    ? `the recording contains more than ${largestRecording / gibibyte} GiB: give a folder with only the lists`
+    : `the archive unpacks to more than ${largestRatio} times its size, which is too much for a recording`;
 }
 
 /** Decodes a text file that people write, such as a configuration. Without valid UTF-8, Windows-1252 is assumed. */
@@ -55,7 +55,7 @@ function gunzip(bytes: Buffer): Buffer {
   try {
     return gunzipSync(bytes, { maxOutputLength: Math.min(unpackedLimit(bytes.length), largestFile) });
   } catch (error) {
-    throw new BrokenFile(`it cannot be unpacked: ${reasonOf(error)}`, { line: 1, column: 1 });
+    throw new BrokenFile(`the archive cannot be unpacked: ${reasonOf(error)}`, { line: 1, column: 1 });
   }
 }
 

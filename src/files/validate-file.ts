@@ -60,23 +60,25 @@ function placeAndReason(
       const name = String(params['additionalProperty']);
       const known = Object.keys((error.parentSchema?.['properties'] ?? {}) as object);
       const best = nearest(name, known);
-      const allowed = known.length > 0 && known.length <= 20 ? `; it knows ${known.join(', ')}` : '';
+      const allowed = known.length > 0 && known.length <= 20 ? `; valid fields: ${known.join(', ')}` : '';
       return {
         place: file.place([...path, name], 'key'),
-        reason: `${at} has no "${name}"${best ? `; did you mean "${best}"?` : allowed}`,
+        reason: `${at} has no field "${name}"${best ? `; did you mean "${best}"?` : allowed}`,
       };
     }
     case 'enum': {
       const allowed = (params['allowedValues'] as readonly unknown[]).map(String);
       const best = nearest(String(error.data), allowed);
-      return atValue(`${at} is one of ${allowed.join(', ')}, found ${found}${best ? `; did you mean "${best}"?` : ''}`);
+      return atValue(
+        `${at} must be one of ${allowed.join(', ')}, found ${found}${best ? `; did you mean "${best}"?` : ''}`,
+      );
     }
     case 'format':
-      return atValue(`${at} is a ${String(params['format'])} such as "90s" or "1h30m", found ${found}`);
+      return atValue(`${at} must be a ${String(params['format'])} such as "90s" or "1h30m", found ${found}`);
     case 'type':
-      return atValue(`${at} is of type ${String(params['type'])}, found ${found.slice(0, 60)}`);
+      return atValue(`${at} must be of type ${String(params['type'])}, found ${found.slice(0, 60)}`);
     case 'pattern':
-      if (params['pattern'] === notBlank) return atValue(`${at} says nothing: it needs a text`);
+      if (params['pattern'] === notBlank) return atValue(`${at} must not be empty`);
   }
   return atValue(`${at} ${error.message ?? 'is not valid'}, found ${found.slice(0, 60)}`);
 }

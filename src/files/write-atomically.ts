@@ -39,7 +39,7 @@ export async function destinationOf(path: string): Promise<Destination> {
     if (error.code === 'ENOENT') return undefined;
     throw error;
   });
-  if (found?.isDirectory()) throw Object.assign(new Error('it is a directory'), { code: 'EISDIR' });
+  if (found?.isDirectory()) throw Object.assign(new Error('the path is a directory'), { code: 'EISDIR' });
   const isFile = found === undefined || found.isFile();
   return { type: isFile ? 'file' : 'device', path: target };
 }

@@ -43,7 +43,7 @@ export async function* loadContracts(
     try {
       const { default: checkWithContract } = await loadModule(path);
       if (!isCheckWithContract(checkWithContract))
-        throw new Error('its default export is no contract: expected defineContract(check, { ... })');
+        throw new Error('the default export is not a contract: expected defineContract(check, { ... })');
       const fixtures = await loadFixtures(join(folder, 'fixtures'));
       yield {
         id,

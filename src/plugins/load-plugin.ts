@@ -71,7 +71,7 @@ interface PackageJson {
 async function loadEntry(entry: string): Promise<LoadedPlugin> {
   const { default: plugin } = await loadModule(entry);
   if (!isPlugin(plugin))
-    throw new Error('its default export is no plugin: expected definePlugin({ name, version, sdk, checks })');
+    throw new Error('the default export is not a plugin: expected definePlugin({ name, version, sdk, checks })');
   const root = dirname(entry);
   // The pages often stay in the source folder, because a compiler does not copy them.
   return { ...plugin, root, pages: ['.', 'checks', '../checks', '../../checks'].map(folder => join(root, folder)) };
@@ -87,10 +87,10 @@ async function loadFolder(folder: string, name: string): Promise<LoadedPlugin> {
     const { default: check } = await loadModule(path).catch((error: unknown) => {
       throw new Error(`${path}: ${reasonOf(error)}`);
     });
-    if (!isCheck(check)) throw new Error(`the default export of ${path} is no check: expected defineCheck({ ... })`);
+    if (!isCheck(check)) throw new Error(`the default export of ${path} is not a check: expected defineCheck({ ... })`);
     checks[found.id] = check;
   }
-  if (Object.keys(checks).length === 0) throw new Error(`${folder} holds no <layer>/<name>/check.ts`);
+  if (Object.keys(checks).length === 0) throw new Error(`${folder} contains no <layer>/<name>/check.ts`);
   return { name, version: versionAbove(folder), sdk: 1, checks, root: folder, pages: [folder] };
 }
 

@@ -81,7 +81,7 @@ function caseOfRun(run: WholeRun): Case {
   const problems = problemsOfRun(run);
   return {
     id: 'run',
-    title: 'The run came to its end and saw a whole cluster',
+    title: 'The run finished and saw the complete cluster',
     layer: 'run',
     status: problems.length > 0 ? 'blind' : 'passes',
     reason: run.end.interrupted ? 'interrupted' : 'incomplete',

@@ -145,5 +145,5 @@ export function countsOf(trees: readonly CauseTree[]): string {
 export const possiblyVia = ({ via }: Branch, { checks }: WholeRun): readonly string[] =>
   via.map(check => {
     const ran = checks.some(({ result }) => result.check.id === check);
-    return `possibly via ${check}, ${ran ? 'which could not be decided' : 'not looked at'}`;
+    return `possibly via ${check}, ${ran ? 'which could not be decided' : 'not examined'}`;
   });

@@ -61,7 +61,7 @@ function annotationOfUndecided(cases: readonly Case[], cluster: string): Annotat
     level: 'error',
     // A gap can hide the worst finding of the check.
     rank: Math.min(...cases.map(({ result }) => (result ? severities.indexOf(result.check.severity) : 0))),
-    title: `${isSingle ? ids[0] : `${ids.length} checks`} in ${cluster} could not be told`,
+    title: `${isSingle ? ids[0] : `${ids.length} checks`} in ${cluster} could not be decided`,
     text: `${cases[0]?.lines[0] ?? ''}${isSingle ? '' : ` (${ids.join(', ')})`}`,
   };
 }

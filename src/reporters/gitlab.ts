@@ -36,7 +36,7 @@ function issuesOf(run: WholeRun): readonly object[] {
     .map(({ id, lines }) =>
       issue({
         check: id,
-        text: `could not be told: ${lines[0] ?? ''}`,
+        text: `could not be decided: ${lines[0] ?? ''}`,
         severity: 'critical',
         fingerprint: fingerprintOf(cluster, id),
         path: pathOfCheck(cluster, id),

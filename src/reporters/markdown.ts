@@ -22,7 +22,7 @@ export const markdown: Reporter = async function* (events) {
   for (const [i, part] of parts.entries()) {
     bytes += Buffer.byteLength(part);
     if (bytes > mostBytes) {
-      yield `\n${plural(parts.length - i, 'more part')} of this summary left out: it would be too long. The other reports have them.\n`;
+      yield `\n${plural(parts.length - i, 'more part')} of this summary omitted because of the size limit. The other reports are complete.\n`;
       return;
     }
     yield part;
@@ -118,9 +118,9 @@ function undecidedOf(run: WholeRun): readonly string[] {
   // The findings of these checks are listed above.
   const withYoungFindings = undecided.filter(testCase => !blocksWithoutFinding(testCase));
   return [
-    '\n#### Could not be told\n\n',
+    '\n#### Could not be decided\n\n',
     ...withGaps.map(cases => itemOfUndecided(cases, cases[0]?.lines ?? [])),
-    itemOfUndecided(withYoungFindings, ['what was found is younger than its grace, or of unknown age']),
+    itemOfUndecided(withYoungFindings, ['the findings are younger than their grace, or of unknown age']),
   ];
 }
 

@@ -38,7 +38,7 @@ function assertNoRunTwice(all: readonly FromFile[]): void {
   for (const { file, report } of all) {
     const { target, started, ended, fleet, shard } = report;
     const run = JSON.stringify([target, started, ended, fleet?.context]);
-    if (!shard && runs.has(run)) throw refused(file, `it is the same run as another file: ${target}, ${started}`);
+    if (!shard && runs.has(run)) throw refused(file, `another file contains the same run: ${target}, ${started}`);
     runs.add(run);
   }
 }
@@ -63,7 +63,7 @@ function mergeParts(parts: readonly FromFile[]): Report {
   const notes = [...new Set(reports.flatMap(report => report.notes))];
   const count = shard?.of ?? 0;
   if (count > 1)
-    notes.push(`Put together from ${count - missing.length} of ${count} parts: causes were looked for within each.`);
+    notes.push(`Merged from ${count - missing.length} of ${count} parts: causes were determined within each part.`);
 
   const clusterUid = reports.find(report => report.clusterUid !== undefined)?.clusterUid;
   // The evidence of the whole run is only as new as that of the oldest part.
@@ -102,7 +102,7 @@ function absentOf(reports: readonly Report[], missing: readonly number[]): strin
   return [
     ...new Set(reports.flatMap(({ absent = [] }) => absent)),
     ...interrupted.map(({ shard }) => `part ${shard?.index} of ${count} was interrupted`),
-    ...missing.map(index => `part ${index} of ${count} is missing: nobody looked at its checks`),
+    ...missing.map(index => `part ${index} of ${count} is missing: its checks have no results`),
   ];
 }
 
@@ -132,12 +132,18 @@ function assertSameRun(first: FromFile, other: FromFile): void {
   for (const [name, ofA, ofB] of members) {
     const [expected, found] = [JSON.stringify(ofA), JSON.stringify(ofB)];
     if (found !== expected)
-      throw refused(other.file, `it is not of one run with ${first.file}: ${name} ${found}, and not ${expected}`);
+      throw refused(
+        other.file,
+        `the report is not from the same run as ${first.file}: ${name} ${found}, and not ${expected}`,
+      );
   }
   if (a.shard?.index === b.shard?.index)
     throw refused(other.file, `part ${b.shard?.index} of ${a.cluster} is in ${first.file} as well`);
   if (Math.abs(Date.parse(a.started) - Date.parse(b.started)) > mostApart)
-    throw refused(other.file, `it is not of one run with ${first.file}: they began more than a day apart`);
+    throw refused(
+      other.file,
+      `the report is not from the same run as ${first.file}: the runs started more than a day apart`,
+    );
 }
 
 type ReportedCheck = Report['checks'][number];
@@ -154,7 +160,7 @@ function checksOf(parts: readonly FromFile[]): readonly ReportedCheck[] {
       const { id } = result.check;
       const earlier = byId.get(id);
       if (earlier && id !== waiverCheck)
-        throw refused(file, `the check ${id} is in another part as well: they were not dealt out alike`);
+        throw refused(file, `the check ${id} is in another part as well: the parts were sharded differently`);
       byId.set(id, earlier ? joinResults(earlier, result) : result);
     }
   return [...byId.values()].toSorted((a, b) => compare(a.check.id, b.check.id));
@@ -218,7 +224,7 @@ function missingClusters(reports: readonly Report[]): readonly Report[] {
   return [...expected]
     .filter(([context]) => !present.has(context))
     .map(([context, { schemaVersion, failOn, started, ended, untrusted }]): Report => {
-      const absent = [`no report of context ${context} was given: nobody looked at it`];
+      const absent = [`no report of context ${context} was given: this cluster has no results`];
       return {
         $schema: 'urn:kubefault:report:1',
         schemaVersion,

@@ -24,12 +24,12 @@ const secondsSinceEpoch = (time: string): number => Date.parse(time) / 1000;
 const metrics: readonly Metric[] = [
   {
     name: 'kubefault_run_info',
-    help: 'Which checks judged the cluster; always 1.',
+    help: 'Which checks examined the cluster; always 1.',
     samplesOf: ({ start }) => start.bundle.map(({ plugin, version, digest }) => [{ plugin, version, digest }, 1]),
   },
   {
     name: 'kubefault_run_blocks',
-    help: '1 where the run must stop a pipeline: something blocks, or it could not be told.',
+    help: '1 if the run must stop a pipeline: a finding blocks, or the run could not tell.',
     samplesOf: ({ end }) => [[{}, end.exit === 0 ? 0 : 1]],
   },
   {
@@ -62,7 +62,7 @@ const metrics: readonly Metric[] = [
   },
   {
     name: 'kubefault_check_findings',
-    help: 'Findings of a check, by severity; waived ones apart.',
+    help: 'Findings of a check, by severity; waived findings are counted separately.',
     samplesOf: ({ checks }) =>
       checks.flatMap(({ result: { check, findings } }) => {
         const labels = findings.map(({ severity, waiver }) => ({
@@ -76,12 +76,12 @@ const metrics: readonly Metric[] = [
   },
   {
     name: 'kubefault_check_duration_seconds',
-    help: 'How long a check took to judge what was read.',
+    help: 'How long a check took to examine the evidence.',
     samplesOf: ({ checks }) => checks.map(({ result, took }) => [{ check: result.check.id }, Math.round(took) / 1000]),
   },
   {
     name: 'kubefault_resource_gaps',
-    help: 'Reasons why a resource was not seen in full.',
+    help: 'Reasons why a resource was not read completely.',
     samplesOf: ({ reads }) => reads.map(({ resource, gaps }) => [{ resource }, gaps.length]),
   },
 ];

@@ -75,7 +75,7 @@ function runOf(run: WholeRun, profile: SarifProfile): Json {
           ...unsuccessful.map(({ id, lines }) =>
             notification('error', lines.join('\n'), id === 'run' ? undefined : id),
           ),
-          ...(leftOut > 0 ? [notification('warning', `${leftOut} results left out, the least severe ones`)] : []),
+          ...(leftOut > 0 ? [notification('warning', `${leftOut} results with the lowest severity were omitted`)] : []),
         ],
         toolConfigurationNotifications: start.notes.map(note => notification('note', note)),
       },
@@ -209,7 +209,7 @@ function summaryOf(testCase: Case, profile: SarifProfile, hasFindings: boolean):
   if (blocksWithoutFinding(testCase)) {
     // A gap can hide the worst finding of the check.
     const rank = result ? severities.indexOf(result.check.severity) : 0;
-    return { kind: 'open', text: `${check} could not be told: ${lines.join('\n')}`, rank };
+    return { kind: 'open', text: `${check} could not be decided: ${lines.join('\n')}`, rank };
   }
   if (profile === 'github') return undefined;
   if (result && isIncomplete(result))

@@ -22,7 +22,7 @@ export function exitText(exit: ExitCode): string {
 
 /** The first line of a report: whether the run blocks, and which profile was left out. */
 export const gateText = (run: WholeRun): string =>
-  `${examinedNothing(run) ? 'OK: nothing was there to examine' : exitText(run.end.exit)}${leftOutProfile(run)}`;
+  `${examinedNothing(run) ? 'OK: there was nothing to examine' : exitText(run.end.exit)}${leftOutProfile(run)}`;
 
 /** Does the run pass although its checks had no object to examine? */
 const examinedNothing = ({ end, checks }: WholeRun): boolean =>

@@ -83,7 +83,7 @@ export function gateRun(
   const failing = count('finding');
   const undecided = count('could-not-tell');
   const reasons: string[] = [];
-  if (signal) reasons.push('the run was interrupted: what was not read by then is missing');
+  if (signal) reasons.push('the run was interrupted: some evidence was not read');
   const findings = results
     .flatMap(result => result.findings)
     .filter(finding => blockReasonOfFinding(finding, failOn, onlyNew) === 'finding').length;

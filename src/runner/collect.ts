@@ -104,7 +104,7 @@ export class Evidence {
     if (!this.#plan.allowed.has(capability))
       return documentGap(want, 'not-allowed', `${id} is not read: --allow ${capability}`);
     const fetched = this.#fetched.get(id) ?? 0;
-    if (fetched >= budget) return documentGap(want, 'budget', `more than ${budget} documents ${id} were wanted`);
+    if (fetched >= budget) return documentGap(want, 'budget', `more than ${budget} documents ${id} were requested`);
     this.#fetched.set(id, fetched + 1);
     return undefined;
   }

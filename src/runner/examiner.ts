@@ -141,19 +141,19 @@ export class Examiner implements Examination {
 
   /** The current subject. Throws if a check says something while it examines nothing. */
   get #subject(): Subject {
-    if (!this.#current) throw new Misuse('it spoke of a subject while none was examined');
+    if (!this.#current) throw new Misuse('the check used a subject while no subject was being examined');
     return this.#current;
   }
 
   /** Notes an error of the check. A check can throw anything, even `undefined`, which means that there is no error. */
   fail(error: unknown): void {
-    this.error = error ?? new Error(`it threw ${String(error)}`);
+    this.error = error ?? new Error(`the check threw ${String(error)}`);
   }
 
   /** Adds a gap for the objects that were not examined before Ctrl-C. The findings so far stay. */
   noteInterruption(): void {
     const of = readsOf(this.#check)[0]?.id ?? '';
-    const gap = { of, reason: 'interrupted', detail: 'the run was interrupted while this check examined' } as const;
+    const gap = { of, reason: 'interrupted', detail: 'the run was interrupted during this check' } as const;
     this.#addGap(gap, Number.POSITIVE_INFINITY);
   }
 
@@ -184,7 +184,7 @@ export class Examiner implements Examination {
     let place = tables.length * placesOfList;
     for (const expected of (this.#check.expects ?? []) as readonly Ref[]) {
       const table = tables.find(({ resource }) => kindOf(resource) === expected.kind);
-      if (!table) throw new Misuse(`it expects ${formatRef(expected)} and ${expected.kind} is not its subject`);
+      if (!table) throw new Misuse(`the check expects ${formatRef(expected)} and ${expected.kind} is not its subject`);
       const isAbsent = !table.peek(expected) && !table.gapIn(expected.namespace);
       // An object that does not exist has no labels.
       const isSelected = this.#isSelected({ kind: expected.kind, metadata: expected });

@@ -24,19 +24,19 @@ export function unmet(
   const findNamespace = (name: string, expected: string): AnyObject | undefined => {
     const found = namespaces.peek({ name });
     const gap = namespaces.gapIn();
-    if (!found && gap) unknown.push(`${expected}, and that was not seen: ${gap.detail}`);
-    else if (!found) broken.push(`${expected}, and there is no such Namespace`);
+    if (!found && gap) unknown.push(`${expected}, but this could not be verified: ${gap.detail}`);
+    else if (!found) broken.push(`${expected}, but there is no such Namespace`);
     return found;
   };
   if (uid !== undefined) {
-    const expected = `kube-system is to have the uid ${uid}`;
+    const expected = `kube-system must have the uid ${uid}`;
     const found = findNamespace('kube-system', expected);
-    if (found && found.metadata.uid === undefined) unknown.push(`${expected}, and what was seen of it has no uid`);
-    else if (found && found.metadata.uid !== uid) broken.push(`${expected}, and it has ${found.metadata.uid}`);
+    if (found && found.metadata.uid === undefined) unknown.push(`${expected}, but the Namespace has no uid`);
+    else if (found && found.metadata.uid !== uid) broken.push(`${expected}, but it has ${found.metadata.uid}`);
   }
-  for (const name of expectedNamespaces) findNamespace(name, `Namespace ${name} is to exist`);
+  for (const name of expectedNamespaces) findNamespace(name, `Namespace ${name} must exist`);
   if (nodes.objects.length < fewestNodes) {
-    const text = `there are to be at least ${plural(fewestNodes, 'Node')}, and ${nodes.objects.length} were seen`;
+    const text = `there must be at least ${plural(fewestNodes, 'Node')}, but ${nodes.objects.length} were seen`;
     if (nodes.gap) unknown.push(`${text}: ${nodes.gap.detail}`);
     else broken.push(text);
   }

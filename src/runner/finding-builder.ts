@@ -91,7 +91,7 @@ export class FindingBuilder {
     const message: string | Message | undefined = Object.hasOwn(this.#check.messages, id)
       ? this.#check.messages[id]
       : undefined;
-    if (message === undefined) throw new Misuse(`it reported "${id}", which is none of its messages`);
+    if (message === undefined) throw new Misuse(`the check reported "${id}", which is not one of its messages`);
     return typeof message === 'string' ? { text: message } : message;
   }
 

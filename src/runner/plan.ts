@@ -174,7 +174,7 @@ function divide(checks: readonly Registered[], { index, of }: Shard): ReadonlyMa
   const layers = [...groupBy(checks, ({ layer }) => layer).values()].toSorted((a, b) => b.length - a.length);
   if (of > layers.length)
     throw failure('ERR_USAGE', {
-      detail: `--shard ${index}/${of}: the selected checks are of ${layers.length} layers, and a layer stays whole`,
+      detail: `--shard ${index}/${of}: the selected checks belong to ${layers.length} layers, and a layer cannot be split`,
       command: 'run',
     });
   const parts = Array.from({ length: of }, (): Registered[] => []);
@@ -229,9 +229,9 @@ function whyNotSelected(
   isSkipped: (id: string) => boolean,
 ): string | undefined {
   if (isSkipped(id)) return 'skipped by --skip';
-  if (checks.length > 0 && !isNamed(id)) return 'not among the checks named';
+  if (checks.length > 0 && !isNamed(id)) return 'not among the named checks';
   if (checks.length === 0 && profile !== 'all' && check.profile !== profile)
-    return `belongs to profile ${check.profile}; --profile all takes it`;
+    return `belongs to profile ${check.profile}; --profile all selects it`;
   const denied = needs(check).filter(capability => !allowed.has(capability));
   if (denied.length > 0) return denied.map(reasonOfDenied).join(', ');
   if (namespaces && !subjectsOf(check).some(subject => canBeIn(namespaces, subject, check)))

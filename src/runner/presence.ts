@@ -33,7 +33,7 @@ export function notesOnEmptyParts(
   const empty = namespaces
     ? emptyNamespaces(namespaces, plan, tables).map(name => `namespace ${name}`)
     : layersWithoutObjects(results);
-  return empty.length > 0 ? [`Nothing was there to examine: ${empty.join(', ')}.`] : [];
+  return empty.length > 0 ? [`There was nothing to examine: ${empty.join(', ')}.`] : [];
 }
 
 const hadNoObject = ({ verdict }: CheckResult): boolean => verdict === 'not-applicable';

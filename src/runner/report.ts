@@ -61,9 +61,9 @@ function describe(error: unknown): { message: string; stack?: string } {
       const { name, message, stack } = error as Error;
       return { message: `${name}: ${message}`, ...(stack && { stack }) };
     }
-    return { message: `it threw ${String(error)}` };
+    return { message: `the check threw ${String(error)}` };
   } catch {
-    return { message: 'it threw something that cannot be described' };
+    return { message: 'the check threw a value that cannot be described' };
   }
 }
 

@@ -185,7 +185,7 @@ function absentEvidence(
 ): readonly string[] {
   const { plan, limit, namespaces, scope } = options;
   const absent = [
-    ...(limit?.reached === undefined ? [] : [`${limit.reached}: what was not read by then is missing`]),
+    ...(limit?.reached === undefined ? [] : [`${limit.reached}: some evidence was not read`]),
     ...missingEssentials(tables, namespaces),
     ...unknownExpectations,
   ];

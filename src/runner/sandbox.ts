@@ -44,7 +44,7 @@ export function runInSandbox(limit: number, work: () => void, breakOnSigint = fa
       process.emit('SIGINT', 'SIGINT');
       throw new Interrupted('the run was interrupted');
     }
-    if (code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw new TimedOut(`it did not return within ${limit / 1000} s`);
+    if (code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw new TimedOut(`the check timed out after ${limit / 1000} s`);
     throw error;
   } finally {
     isRunning = false;

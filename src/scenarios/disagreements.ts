@@ -7,7 +7,7 @@ import type { ClusterRun } from './run-checks.ts';
 export const unhealthy = ({ results }: Pick<ClusterRun, 'results'>): readonly string[] =>
   results
     .filter(({ verdict }) => verdict !== 'pass' && verdict !== 'not-applicable')
-    .map(result => `${result.check.id} is ${result.verdict}: ${firstReason(result) ?? 'nothing says why'}`);
+    .map(result => `${result.check.id} is ${result.verdict}: ${firstReason(result) ?? 'no reason given'}`);
 
 /** The first finding of a result, or else the first undecided object, gap or error. */
 const firstReason = ({ findings, undecided, gaps, error }: CheckResult): string | undefined =>

@@ -59,7 +59,7 @@ async function load(folder: string, name: string): Promise<FoundScenario> {
   if (!isScenario(scenario))
     throw failure('ERR_SCENARIO', {
       place: path,
-      reason: 'its default export is none: expected defineScenario({ ... })',
+      reason: 'the default export is not a scenario: expected defineScenario({ ... })',
     });
   const read = async (manifest: string): Promise<string | undefined> =>
     files.includes(manifest) ? await readFile(join(folder, manifest), 'utf8') : undefined;
@@ -67,10 +67,10 @@ async function load(folder: string, name: string): Promise<FoundScenario> {
   if (fault === undefined && !scenario.fault)
     throw failure('ERR_SCENARIO', {
       place: path,
-      reason: 'it breaks nothing: expected a fault.yaml beside it, or a step fault',
+      reason: 'the scenario has no fault: expected a fault.yaml in its folder, or a fault step',
     });
   if (fault === undefined && healthy === undefined && !scenario.repair)
-    throw failure('ERR_SCENARIO', { place: path, reason: 'it repairs nothing: expected a step repair' });
+    throw failure('ERR_SCENARIO', { place: path, reason: 'the scenario has no repair: expected a repair step' });
   const code = await codeOf(
     files
       .filter(isCode)
@@ -92,11 +92,11 @@ async function load(folder: string, name: string): Promise<FoundScenario> {
 /** The path of `scenario.ts`. Built-in scenarios are compiled, but their manifests stay in the source folder. */
 function scenarioModule(folder: string, name: string, files: readonly string[]): string {
   const file = files.find(candidate => /^scenario\.[mc]?[jt]s$/.test(candidate));
-  if (!file) throw failure('ERR_SCENARIO', { place: folder, reason: 'there is no scenario.ts in it' });
+  if (!file) throw failure('ERR_SCENARIO', { place: folder, reason: 'the folder contains no scenario.ts' });
   if (!/^[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?$/.test(name))
     throw failure('ERR_SCENARIO', {
       place: folder,
-      reason: 'its name is that of a namespace: at most 40 of a-z, 0-9 and -',
+      reason: 'the folder name must be a valid namespace name: at most 40 characters of a-z, 0-9 and -',
     });
   const isBuiltin = folder === join(packageRoot, scenariosFolder, name);
   return isBuiltin ? join(packageRoot, 'dist', scenariosFolder, name, 'scenario.js') : join(folder, file);

@@ -113,7 +113,7 @@ export async function runChecksOn(
 /** The lists of an earlier run, in the form of a recording. Checks with the capability `history` compare with them. */
 const recordingOf = ({ tables }: ClusterRun): Pick<Source, 'collect' | 'close'> => ({
   collect: async resource => {
-    const detail = `the earlier look did not read ${resource.plural}`;
+    const detail = `the earlier run did not read ${resource.plural}`;
     const gap = { of: resource.id, reason: 'not-recorded', detail } as const;
     return tables.find(table => table.resource.id === resource.id) ?? { resource, objects: [], gap, at: anytime };
   },

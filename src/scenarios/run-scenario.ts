@@ -137,7 +137,7 @@ function stepsOf(
   return {
     async healthy() {
       // Earlier scenarios must be deleted first. If this scenario stopped a Node, their Pods on this Node would remain.
-      if (!options.others) await tools.eventually('the end of earlier namespaces', () => nothingTerminates(tools));
+      if (!options.others) await tools.eventually('the deletion of earlier namespaces', () => nothingTerminates(tools));
       if (hasManifest) await tools.eventually('its namespace', () => makeNamespace(tools));
       if (healthy !== undefined) await apply(tools, healthy);
       for (const workload of workloadsOf(healthy ?? ''))

@@ -47,15 +47,15 @@ export function laws(checkWithContract: Proven, fixtures: Fixtures, { isQuick = 
       'there is a fixture that passes and one that fails, and one that is not applicable if the check skips',
       () => assertFixtureForEachVerdict(tested),
     ],
-    ['every message is said in some fixture', () => assertEachMessageIsReported(tested)],
-    ['every declared read is needed: without it some fixture cannot be judged', () => assertEachReadIsNeeded(tested)],
+    ['every message is reported in some fixture', () => assertEachMessageIsReported(tested)],
+    ['every declared read is needed: without it some fixture has a gap', () => assertEachReadIsNeeded(tested)],
     ['a subject without its surroundings has a fixture', () => assertFixtureWithOnlySubjects(tested)],
     ['no two reports share object, message and key', () => assertReportsAreDistinct(tested)],
     ['no gap in the evidence makes a verdict better', () => assertGapsImproveNoVerdict(tested, isQuick)],
-    ['a subject that could not be read is never passed over', () => assertUnreadSubjectsAreNoticed(tested)],
+    ['a subject that could not be read is never ignored', () => assertUnreadSubjectsAreNoticed(tested)],
     ...tested.failing.map(
       (fixture): Law => [
-        `nothing that the check reads in ${fixture} can be missing, null or masked and the verdict turn good`,
+        `no missing, null or masked value makes ${fixture} pass`,
         () => assertVerdictNeedsEachValue(tested, fixture),
       ],
     ),
@@ -71,7 +71,7 @@ export function laws(checkWithContract: Proven, fixtures: Fixtures, { isQuick = 
 export function youngerLaws(checkWithContract: Proven, fixtures: Fixtures): readonly Law[] {
   const tested = new TestedCheck(checkWithContract, fixtures);
   return withTimeLimit([
-    ['a finding stays where what only decorates it cannot be seen', () => assertOnlyDecidingReadsLoseFindings(tested)],
+    ['a finding stays if its supplementary evidence cannot be read', () => assertOnlyDecidingReadsLoseFindings(tested)],
   ]);
 }
 
@@ -203,7 +203,7 @@ function assertEachReadIsNeeded(tested: TestedCheck): void {
   const assertNeeded = (id: string, tampering: Tampering): void =>
     ok(
       fixtures.some(fixture => tested.judgeFixture(fixture, tampering).result.gaps.length > 0),
-      `${id} is declared and no fixture needs it: an idle read is an idle permission`,
+      `${id} is declared and no fixture needs it: an unused read requires an unused permission`,
     );
   for (const { id } of readsOf(tested.check)) assertNeeded(id, { change: blind(id, 'forbidden') });
   for (const { id } of decidingDocumentsOf(tested.check)) assertNeeded(id, { answer: unread(id, 'forbidden') });
@@ -219,7 +219,7 @@ function assertFixtureWithOnlySubjects({ check, fixtures }: TestedCheck): void {
   const idOf = ({ kind, apiVersion }: RawObject): string => [apiVersion, kind].filter(Boolean).join('/');
   ok(
     [...fixtures.values()].some(objects => objects.every(object => subjects.has(idOf(object)))),
-    `no fixture holds nothing but ${[...subjects].join(', ')}`,
+    `no fixture contains only ${[...subjects].join(', ')}`,
   );
 }
 
@@ -313,7 +313,7 @@ function assertVerdictNeedsEachValue(tested: TestedCheck, fixture: string): void
   );
   ok(
     unlisted.length === 0,
-    `${fixture} is good without these; if the cluster is healthy then, say why under healthyWithout: ${unlisted.join(', ')}`,
+    `${fixture} no longer fails without these fields; if the cluster is healthy then, say why under healthyWithout: ${unlisted.join(', ')}`,
   );
   for (const { object, path } of tested.valuesRead(fixture)) {
     // A document has no masked parts: the check sees the whole document or nothing.
@@ -328,7 +328,7 @@ function assertVerdictNeedsEachValue(tested: TestedCheck, fixture: string): void
 function assertEachHealthyWithoutIsNeeded(tested: TestedCheck): void {
   const places = tested.failing.flatMap(fixture => [...tested.placesGoodWithout(fixture)]);
   const idle = tested.healthyWithout.filter(({ pattern }) => !places.some(place => pattern.test(place)));
-  assertNone(idle.map(({ row }) => `no failing fixture turns good without ${row}`));
+  assertNone(idle.map(({ row }) => `no failing fixture stops failing without ${row}`));
 }
 
 /** The verdict that each fixture of a contract must get. */

@@ -9,7 +9,7 @@ import type { Fixtures } from './laws.ts';
 export async function loadFixtures(folder: string): Promise<Fixtures> {
   const fixtures = new Map<string, readonly RawObject[]>();
   const files = await readdir(folder).catch(() => {
-    throw failure('ERR_CONTRACT', { place: folder, reason: 'there is no such folder of fixtures' });
+    throw failure('ERR_CONTRACT', { place: folder, reason: 'the folder of fixtures does not exist' });
   });
   for (const file of files.toSorted()) {
     const path = join(folder, file);

@@ -49,7 +49,7 @@ export function changedVerdicts(id: string, locked: Lock | undefined, { version,
   return Object.entries(fixtures).flatMap(([name, { fixture, verdict }]) => {
     const before = locked.fixtures[name];
     return before && before.fixture === fixture && before.verdict !== verdict
-      ? [`${id}: ${name} is judged otherwise than before; raise version to ${version + 1}`]
+      ? [`${id}: ${name} has another result than before; raise version to ${version + 1}`]
       : [];
   });
 }

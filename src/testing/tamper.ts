@@ -26,7 +26,7 @@ export const blind =
   (of: string, reason: (typeof gapReasons)[number], namespace?: string) =>
   (collected: Collected): Collected => {
     if (collected.resource.id !== of) return collected;
-    const gap = { of, reason, detail: `taken away to see what happens (${reason})` };
+    const gap = { of, reason, detail: `removed for this test (${reason})` };
     if (namespace === undefined) return { ...collected, objects: [], gap };
     if (!collected.resource.namespaced) return collected;
     const objects = collected.objects.filter(object => object.metadata.namespace !== namespace);
@@ -38,7 +38,7 @@ export const unread =
   (of: string, reason: (typeof gapReasons)[number]) =>
   (want: DocumentRequest, answered: DocumentAnswer): DocumentAnswer =>
     want.document.id === of
-      ? { gap: documentGap(want, reason, `taken away to see what happens (${reason})`), at: answered.at }
+      ? { gap: documentGap(want, reason, `removed for this test (${reason})`), at: answered.at }
       : answered;
 
 /**

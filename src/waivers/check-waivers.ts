@@ -27,7 +27,7 @@ export function checkWaivers(
     check: {
       id: waiverCheck,
       version: 1,
-      title: 'Every waiver is in force, narrow and needed',
+      title: 'Every waiver is unexpired, narrow and needed',
       severity: 'medium' as const,
       reference: 'urn:kubefault:waivers:1',
     },
@@ -55,7 +55,7 @@ function problemsOf(runWaiver: RunWaiver, results: readonly CheckResult[], optio
       {
         message: 'expired',
         severity: 'medium',
-        text: `ended with ${waiver.until} and covers nothing`,
+        text: `expired after ${waiver.until} and covers nothing`,
         ...(Number.isFinite(end) && { since: new Date(end).toISOString() }),
       },
     ];
@@ -64,7 +64,7 @@ function problemsOf(runWaiver: RunWaiver, results: readonly CheckResult[], optio
       {
         message: 'perhapsExpired',
         severity: 'medium',
-        text: `covers nothing: whether it ended with ${waiver.until} is open, as the time at which the cluster was seen is not known closely enough (a recording: give --captured-at)`,
+        text: `covers nothing: whether it expired after ${waiver.until} is unknown, because the time of the evidence is too imprecise (for a recording, give --captured-at)`,
       },
     ];
   const problems: Problem[] = [];
@@ -72,7 +72,7 @@ function problemsOf(runWaiver: RunWaiver, results: readonly CheckResult[], optio
   if (whyBroad.length > 0)
     problems.push({ message: 'tooBroad', severity: 'medium', text: `is too broad: ${whyBroad.join(', ')}` });
   if (isUnused(runWaiver, results, options))
-    problems.push({ message: 'unused', severity: 'low', text: 'covers nothing any more: take it out' });
+    problems.push({ message: 'unused', severity: 'low', text: 'no longer covers anything: remove the waiver' });
   return problems;
 }
 
@@ -83,11 +83,11 @@ function whyTooBroad({ waiver, pattern }: RunWaiver, now: Interval): readonly st
   const namesOneCheck = waiver.checks.length === 1 && waiver.checks[0] === waiver.check;
   const reasons: string[] = [];
   if (!namesOneCheck) reasons.push(`${waiver.check} is a pattern (name one check)`);
-  if (!pattern && !coversGaps) reasons.push('it is for every object (name one under "on")');
+  if (!pattern && !coversGaps) reasons.push('it matches every object (name one under "on")');
   if (!pattern && coversGaps && waiver.of === undefined)
-    reasons.push('it accepts that the check sees nothing at all (name under "of" what is not seen)');
+    reasons.push('it accepts every gap of the check (name the missing resource under "of")');
   if (pattern && matchesAll(pattern.namespace) && matchesAll(pattern.name))
-    reasons.push(`it is for every ${pattern.kind} (name one, or a part of its name)`);
+    reasons.push(`it matches every ${pattern.kind} (name one, or a part of its name)`);
   if (Date.parse(waiver.until) - now.to > longestWaiver) reasons.push('it lasts for more than 366 days');
   return reasons;
 }
@@ -128,7 +128,7 @@ function findingOf({ waiver }: RunWaiver, problem: Problem, usedIds: Set<string>
     count: 1,
     message: problem.message,
     ...(findingKey && { key: findingKey }),
-    text: `${problem.text}; ${owner} answers for it: ${reason} (${place})`,
+    text: `${problem.text}; owner ${owner}: ${reason} (${place})`,
     data: { reason, owner, until, place },
     severity: problem.severity,
     confidence: 'confirmed',

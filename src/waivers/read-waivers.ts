@@ -18,7 +18,7 @@ type Checks = Readonly<Record<string, AnyCheck>>;
  */
 export async function readWaivers(path: string, checks: Checks): Promise<readonly Waiver[]> {
   if (!isData(path))
-    throw failure('ERR_WAIVERS_UNREADABLE', { file: path, reason: 'its name must end in .yaml, .yml or .json' });
+    throw failure('ERR_WAIVERS_UNREADABLE', { file: path, reason: 'the file name must end in .yaml, .yml or .json' });
   const file = readPlacedFile(path, 'ERR_WAIVERS_UNREADABLE');
   validateFile(file, waiversSchema, 'the waivers file');
   return resolveWaivers(file, (file.content as { readonly waivers: readonly WaiverEntry[] }).waivers, checks);
@@ -49,24 +49,30 @@ function resolve(file: PlacedFile, entry: WaiverEntry, index: number, checks: Ch
   const ids = knownIds.filter(id => isMatch(id));
   if (ids.length === 0) throw refused('check', `matches none of the ${knownIds.length} known checks`, knownIds);
   if (on !== undefined && !objectPattern(on))
-    throw refused('on', 'is "Kind namespace/name", or "Kind name" for what has no namespace; * is any characters');
+    throw refused(
+      'on',
+      'must be "Kind namespace/name", or "Kind name" for cluster-scoped objects; * matches any characters',
+    );
   if (waiverEnd(until) === undefined)
-    throw refused('until', 'is a day such as 2027-01-31, or a time with its zone such as 2027-01-31T18:00:00Z');
+    throw refused(
+      'until',
+      'must be a date such as 2027-01-31, or a time with a time zone such as 2027-01-31T18:00:00Z',
+    );
   const matchingChecks = ids.flatMap(id => checks[id] ?? []);
   const messages = [...new Set(matchingChecks.flatMap(each => Object.keys(each.messages as object)))];
   if (message !== undefined && !messages.includes(message))
-    throw refused('message', `is one of ${messages.join(', ')}`, messages);
+    throw refused('message', `must be one of ${messages.join(', ')}`, messages);
   // `message` and `key` select findings. With `verdict`, a waiver covers gaps instead.
   for (const member of ['message', 'key'] as const)
     if (verdict !== undefined && entry[member] !== undefined)
-      throw refused(member, 'tells findings apart, and verdict: inconclusive covers none');
+      throw refused(member, 'selects a finding, and cannot be combined with verdict: inconclusive');
   // `of` selects gaps by their resource. `on` selects undecided objects.
   if (of !== undefined && on !== undefined)
-    throw refused('of', 'is what was not seen, and "on" is what could not be decided: write two waivers');
+    throw refused('of', 'selects a gap, and "on" selects an undecided object: write two waivers');
   const reads = [...new Set(matchingChecks.flatMap(evidenceOf))].toSorted();
   const waiver = { ...entry, checks: ids, place: file.place(['waivers', index], 'value') };
   if (of === undefined || reads.includes(of)) return waiver;
-  if (!ids.some(id => formerReads[id]?.includes(of))) throw refused('of', `is one of ${reads.join(', ')}`, reads);
+  if (!ids.some(id => formerReads[id]?.includes(of))) throw refused('of', `must be one of ${reads.join(', ')}`, reads);
   return { ...waiver, note: `${check} no longer needs ${of}, so this waiver covers nothing and can be removed` };
 }
 

@@ -34,7 +34,7 @@ export class RunWaiver {
   constructor(waiver: Waiver, now: Interval) {
     this.waiver = waiver;
     this.pattern = waiver.on === undefined ? undefined : objectPattern(waiver.on);
-    if (waiver.on !== undefined && !this.pattern) throw new Error(`"${waiver.on}" is no object of a waiver`);
+    if (waiver.on !== undefined && !this.pattern) throw new Error(`"${waiver.on}" is not a valid object pattern`);
     // A waiver with an invalid end counts as over.
     this.end = waiverEnd(waiver.until) ?? Number.NEGATIVE_INFINITY;
     this.state = 'unknown';

@@ -8,7 +8,7 @@ const text = (description: string): JsonSchema => ({ type: 'string', pattern: no
 /** The schema of the member `waivers`, in a file of waivers and in the configuration. */
 export const waiverList: JsonSchema = {
   type: 'array',
-  description: 'What is accepted for a while: it is reported, and does not block',
+  description: 'Findings and gaps that are accepted temporarily: they are reported, and do not block',
   items: {
     type: 'object',
     additionalProperties: false,
@@ -16,14 +16,14 @@ export const waiverList: JsonSchema = {
     dependentRequired: { of: ['verdict'] },
     properties: {
       check: text('Id or glob of the checks'),
-      on: text('The object: Service shop/cart, Pod shop/*, Node worker-1. Reports name it so'),
+      on: text('The object: Service shop/cart, Pod shop/*, Node worker-1. Use the name from the report'),
       message: text('One message of the check'),
-      key: text('What tells its findings on one object apart: a container, a port'),
+      key: text('The key of one finding on the object, such as a container or a port'),
       verdict: { enum: ['inconclusive'], description: 'Accept what the check cannot see or decide' },
-      of: text('With verdict: only what is missing of this resource or document, v1/Pod'),
+      of: text('With verdict: accept only gaps of this resource or document, such as v1/Pod'),
       reason: text('Why this is accepted'),
-      owner: text('Who answers for it'),
-      until: text('2027-01-31, that whole day in UTC, or 2027-01-31T18:00:00Z'),
+      owner: text('Who is responsible for this waiver'),
+      until: text('When the waiver expires: 2027-01-31 (at the end of that day in UTC), or 2027-01-31T18:00:00Z'),
     },
   },
 };

@@ -10,7 +10,7 @@ import { Deployment } from '../../src/resources/workloads.ts';
 
 const documents = [ApiServerReadyz, EventsOf, KubeletConfigz, KubeletHealthz, PodLog];
 
-t.test('each question once, by group, verb and resource, with all that needs it', async t => {
+t.test('each permission is listed once, sorted by group, verb and resource, with the checks that need it', async t => {
   t.same(permissions({ resources: [Pod, Deployment, Cluster, Node, Event], documents }), [
     { verb: 'get', group: '', resource: 'nodes/proxy', of: ['nodes/configz', 'nodes/healthz'] },
     { verb: 'get', group: '', resource: 'pods/log', of: ['pods/log'] },
@@ -21,23 +21,26 @@ t.test('each question once, by group, verb and resource, with all that needs it'
   ]);
 });
 
-t.test('with namespaces, what has one is asked for in each of them, and the rest in the whole cluster', async t => {
-  const asked = permissions({ resources: [Pod, Node], documents }, ['shop', 'other', 'shop']);
-  t.same(
-    asked.map(({ verb, resource, namespace }) => `${verb} ${resource} ${namespace ?? '*'}`),
-    [
-      'get nodes/proxy *',
-      'list nodes *',
-      'get pods/log shop',
-      'list events shop',
-      'list pods shop',
-      'get pods/log other',
-      'list events other',
-      'list pods other',
-    ],
-  );
-});
+t.test(
+  'with namespaces, namespaced resources are requested per namespace, and other resources cluster-wide',
+  async t => {
+    const asked = permissions({ resources: [Pod, Node], documents }, ['shop', 'other', 'shop']);
+    t.same(
+      asked.map(({ verb, resource, namespace }) => `${verb} ${resource} ${namespace ?? '*'}`),
+      [
+        'get nodes/proxy *',
+        'list nodes *',
+        'get pods/log shop',
+        'list events shop',
+        'list pods shop',
+        'get pods/log other',
+        'list events other',
+        'list pods other',
+      ],
+    );
+  },
+);
 
-t.test('the version and the health of the API server are open to everybody', async t => {
+t.test('the version and health endpoints of the API server need no permission', async t => {
   t.same(permissions({ resources: [Cluster], documents: [ApiServerReadyz] }), []);
 });

@@ -67,57 +67,54 @@ function predict(
 const nameOf = ({ resource, namespace }: Access): string =>
   namespace === undefined ? resource : `${namespace}/${resource}`;
 
-t.test('with everything allowed, nothing is foretold', async t => {
+t.test('with all permissions, no check is predicted to be inconclusive', async t => {
   const { exit, uncertain, nodes, accesses } = predict({});
   t.same([exit, uncertain, nodes], [0, [], 'allowed']);
   t.ok(accesses.every(({ checks, decorates }) => checks.length + decorates.length === 0));
 });
 
-t.test(
-  'a resource turns every check inconclusive that examines or reads it; the worst that it says decides',
-  async t => {
-    const { checks, of, exit, accessTo } = predict({ pods: 'denied' });
-    t.same(checks, [
-      ['pod/log', true, 'denied'],
-      ['pod/low', false, 'denied'],
-      ['service/a', true, 'denied'],
-    ]);
-    t.same(of('service/a'), ['v1/Pod']);
-    t.equal(exit, 3);
-    t.same(accessTo('pods')?.checks, [
-      { check: 'pod/log', blocks: true },
-      { check: 'pod/low', blocks: false },
-      { check: 'service/a', blocks: true },
-    ]);
-    t.same(predict({ pods: 'denied' }, { failOn: 'never' }).exit, 0);
-    t.same(predict({ pods: 'denied' }, { failOn: 'low' }).checks[1], ['pod/low', true, 'denied']);
-  },
-);
+t.test('a denied resource affects every check that reads it, at the highest severity of the check', async t => {
+  const { checks, of, exit, accessTo } = predict({ pods: 'denied' });
+  t.same(checks, [
+    ['pod/log', true, 'denied'],
+    ['pod/low', false, 'denied'],
+    ['service/a', true, 'denied'],
+  ]);
+  t.same(of('service/a'), ['v1/Pod']);
+  t.equal(exit, 3);
+  t.same(accessTo('pods')?.checks, [
+    { check: 'pod/log', blocks: true },
+    { check: 'pod/low', blocks: false },
+    { check: 'service/a', blocks: true },
+  ]);
+  t.same(predict({ pods: 'denied' }, { failOn: 'never' }).exit, 0);
+  t.same(predict({ pods: 'denied' }, { failOn: 'low' }).checks[1], ['pod/low', true, 'denied']);
+});
 
-t.test('a document turns only those inconclusive that read it', async t => {
+t.test('a denied document affects only the checks that read it', async t => {
   t.same(predict({ 'pods/log': 'denied' }).checks, [['pod/log', true, 'denied']]);
 });
 
-t.test('what only decorates a finding decides nothing', async t => {
+t.test('denied supplementary evidence makes no check inconclusive', async t => {
   const { exit, checks, accessTo } = predict({ ingresses: 'denied' });
   t.same([exit, checks], [0, []]);
   t.match(accessTo('ingresses'), { outcome: 'denied', checks: [], decorates: ['service/a'] });
 });
 
-t.test('without Nodes a run cannot tell anything, whatever its threshold', async t => {
+t.test('without access to Nodes, a run cannot tell at any threshold', async t => {
   for (const outcome of ['denied', 'unknown'] as const) {
     const { exit, nodes } = predict({ nodes: outcome }, { failOn: 'never' });
     t.same([exit, nodes], [3, outcome]);
   }
 });
 
-t.test('no answer is no yes, and no denial either', async t => {
+t.test('an unanswered access review is neither allowed nor denied', async t => {
   const { exit, checks } = predict({ services: 'unknown' });
   t.same([exit, checks], [3, [['service/a', true, 'unknown']]]);
   t.same(predict({ services: 'unknown', pods: 'denied' }).checks.at(-1), ['service/a', true, 'denied']);
 });
 
-t.test('one namespace that is refused is enough', async t => {
+t.test('a denial in one namespace is enough to affect a check', async t => {
   const { uncertain, exit } = predict({ 'other/services': 'denied' }, { namespaces: ['shop', 'other'] });
   t.equal(exit, 3);
   t.match(uncertain, [
@@ -126,7 +123,7 @@ t.test('one namespace that is refused is enough', async t => {
   t.equal(uncertain[0]?.missing[0]?.denied.length, 1);
 });
 
-t.test('a waiver for each check and what it is refused, which nobody has accepted yet', async t => {
+t.test('a waiver without owner and expiry is drafted for each check and denied resource', async t => {
   const { uncertain } = predict({ leases: 'denied', pods: 'denied', services: 'unknown' });
   const entry = (check: string, of: string, plural: string) => ({
     check,

@@ -20,7 +20,7 @@ const lists = `
   clusterroles.rbac.authorization.k8s.io rolebindings.rbac.authorization.k8s.io roles.rbac.authorization.k8s.io
   csidrivers.storage.k8s.io csinodes.storage.k8s.io storageclasses.storage.k8s.io volumeattachments.storage.k8s.io`;
 
-t.test('with the role of an earlier version, no new check blocks a gate for want of a list', t => {
+t.test('with the role of an earlier version, no new check blocks because of a missing permission', t => {
   const known = new Set(lists.trim().split(/\s+/));
   const byDefault = Object.entries(builtin.checks).filter(([, check]) =>
     needs(check).every(capability => allowedByDefault.includes(capability)),

@@ -13,7 +13,7 @@ const wanted = {
   documents: [PodLog, KubeletConfigz, EventsOf],
 };
 
-t.test('one rule for each API group and verb, sorted, each resource once', async t => {
+t.test('a role has one rule for each API group and verb, sorted and without duplicates', async t => {
   t.same(roles(permissions(wanted), 'gate'), [
     {
       apiVersion: 'rbac.authorization.k8s.io/v1',
@@ -28,27 +28,30 @@ t.test('one rule for each API group and verb, sorted, each resource once', async
   ]);
 });
 
-t.test('a Role holds nothing that has no namespace, and a ClusterRole beside Roles nothing that has one', async t => {
-  const [whole, ...parts] = roles(permissions(wanted, ['shop', 'other']), 'gate');
-  t.match(whole, {
-    kind: 'ClusterRole',
-    rules: [
-      { resources: ['nodes/proxy'], verbs: ['get'] },
-      { resources: ['nodes'], verbs: ['list'] },
-    ],
-  });
-  t.equal(whole?.rules.length, 2);
-  const mine = [
-    { apiGroups: [''], resources: ['pods/log'], verbs: ['get'] },
-    { apiGroups: [''], resources: ['events', 'pods'], verbs: ['list'] },
-    { apiGroups: ['apps'], resources: ['deployments', 'statefulsets'], verbs: ['list'] },
-  ];
-  t.match(parts, [
-    { kind: 'Role', metadata: { name: 'gate', namespace: 'shop' }, rules: mine },
-    { kind: 'Role', metadata: { name: 'gate', namespace: 'other' }, rules: mine },
-  ]);
-  t.equal(parts.length, 2);
-});
+t.test(
+  'a Role has only namespaced resources, and a ClusterRole beside Roles only cluster-scoped resources',
+  async t => {
+    const [whole, ...parts] = roles(permissions(wanted, ['shop', 'other']), 'gate');
+    t.match(whole, {
+      kind: 'ClusterRole',
+      rules: [
+        { resources: ['nodes/proxy'], verbs: ['get'] },
+        { resources: ['nodes'], verbs: ['list'] },
+      ],
+    });
+    t.equal(whole?.rules.length, 2);
+    const mine = [
+      { apiGroups: [''], resources: ['pods/log'], verbs: ['get'] },
+      { apiGroups: [''], resources: ['events', 'pods'], verbs: ['list'] },
+      { apiGroups: ['apps'], resources: ['deployments', 'statefulsets'], verbs: ['list'] },
+    ];
+    t.match(parts, [
+      { kind: 'Role', metadata: { name: 'gate', namespace: 'shop' }, rules: mine },
+      { kind: 'Role', metadata: { name: 'gate', namespace: 'other' }, rules: mine },
+    ]);
+    t.equal(parts.length, 2);
+  },
+);
 
 t.test('there is no role without rules', async t => {
   t.same(roles([], 'gate'), []);
@@ -61,7 +64,7 @@ t.test('there is no role without rules', async t => {
 const printed = roles(permissions({ resources: [Node, Pod], documents: [] }, ['shop']), 'gate');
 const apiGroup = 'rbac.authorization.k8s.io';
 
-t.test('each role is bound where it is', async t => {
+t.test('each role is bound in its own namespace', async t => {
   t.same(roleBindings(printed, 'system:serviceaccount:ci:gate'), [
     {
       apiVersion: 'rbac.authorization.k8s.io/v1',
@@ -80,7 +83,7 @@ t.test('each role is bound where it is', async t => {
   ]);
 });
 
-t.test('whoever is no ServiceAccount is a User, whatever the name looks like', async t => {
+t.test('a subject that is not a ServiceAccount is a User, whatever its name', async t => {
   for (const name of [
     'jane',
     'oidc:jane',
@@ -91,7 +94,7 @@ t.test('whoever is no ServiceAccount is a User, whatever the name looks like', a
     t.same(roleBindings(printed, name)[0]?.subjects, [{ kind: 'User', apiGroup, name }]);
 });
 
-t.test('a path of the API server has a rule of its own, and commands are allowed in kube-system only', async t => {
+t.test('a non-resource URL has its own rule, and exec is allowed in kube-system only', async t => {
   const [whole, system] = roles(permissions({ resources: [Node], documents: [ApiServerMetrics, EtcdStatus] }), 'gate');
   t.same(whole?.rules, [
     { apiGroups: [''], resources: ['nodes'], verbs: ['list'] },

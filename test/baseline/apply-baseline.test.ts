@@ -38,7 +38,7 @@ t.test('a finding with the same id is known, whatever else has changed', async t
   t.same(compare(resultOf({ findings: [elsewhere] }), then), ['blocks', ['new'], undefined]);
 });
 
-t.test('each finding of a check is new or known by itself', async t => {
+t.test('each finding of a check is classified as new or known separately', async t => {
   const twice = resultOf({ findings: [findingOf(), findingOf()] });
   t.same(compare(twice, baseline(resultOf({ findings: [findingOf()] }))), ['ok', ['known', 'known'], undefined]);
   t.same(compare(resultOf({ findings: [findingOf()] }), baseline(twice)), ['ok', ['known'], undefined]);
@@ -114,7 +114,7 @@ t.test('a check that examined some objects before, and none now, has a new gap',
   t.same(compare(resultOf({ examined: 0, gaps: [gapOf()] }), then), ['blocks', [], 'new']);
 });
 
-t.test('a baseline goes through its file unchanged', async t => {
+t.test('a baseline is unchanged after it is written and read', async t => {
   const result = resultOf({ findings: [findingOf({ key: 'http' })], gaps: [gapOf()], ...undecided(1, 'a') });
   const whole = baselineOf(reportOf([result], { clusterUid: 'u', namespaces: ['shop'] }));
   t.same(JSON.parse(JSON.stringify(whole)), whole);

@@ -25,12 +25,12 @@ t.test('a baseline of another cluster gives a note, and no error', async t => {
   ]);
 });
 
-t.test('checks that changed, came or went are named', async t => {
+t.test('changed, added and removed checks are named', async t => {
   t.match(notes({}, { checks: [{ id: 'service/a', version: 2 }] }), [/Changed since.*service\/a from version 1 to 2/]);
   const others = Array.from({ length: 8 }, (_, i) => ({ id: `service/${i}`, version: 1 }));
   t.match(notes({}, { checks: others }), [
-    /Not in that run, .* counts as new: service\/0, .*service\/4 and 3 more\./,
-    /not looked at now: service\/a\./,
+    /not in the baseline, .* count as new: service\/0, .*service\/4 and 3 more\./,
+    /did not run now: service\/a\./,
   ]);
 });
 

@@ -26,7 +26,7 @@ function diff(
 const with_ = (...findings: readonly (typeof a)[]): CheckResult => resultOf({ findings });
 const blind = (result: CheckResult): CheckResult => resultOf({ ...result, verdict: 'inconclusive', gaps: [gapOf()] });
 
-t.test('findings are new, fixed or still there', async t => {
+t.test('findings are new, fixed or still present', async t => {
   const { keys, exit, reasons } = diff([with_(a, b)], [with_(b, c)]);
   t.same(keys, { added: ['c'], fixed: ['a'], remaining: ['b'], notLookedAt: [] });
   t.same([exit, reasons], [1, ['1 check has new findings of severity high or worse']]);
@@ -54,9 +54,12 @@ t.test('a finding of a check that did not run again is not fixed', async t => {
   t.equal(left.notLookedAt[0]?.reason, 'service/a did not run: skipped by --skip');
   t.match(left.ranOnce, [
     { check: 'service/a', in: 'old' },
-    { check: 'service/b', in: 'new', reason: 'service/b did not run: that run did not know it' },
+    { check: 'service/b', in: 'new', reason: 'service/b did not run: the check was not installed in that run' },
   ]);
-  t.equal(diff([with_(a)], [other]).notLookedAt[0]?.reason, 'service/a did not run: that run did not know it');
+  t.equal(
+    diff([with_(a)], [other]).notLookedAt[0]?.reason,
+    'service/a did not run: the check was not installed in that run',
+  );
 });
 
 t.test('a finding outside of the examined namespaces is not fixed', async t => {
@@ -82,7 +85,7 @@ t.test('a finding is not fixed if a part of the cluster is missing', async t => 
 
 t.test('a check that has become incomplete gives exit code 3, at the threshold of the later report', async t => {
   const { exit, verdicts, reasons } = diff([resultOf()], [blind(resultOf())]);
-  t.same([exit, reasons], [3, ['1 check has something new that could not be told']]);
+  t.same([exit, reasons], [3, ['1 check has new inconclusive results']]);
   t.same(verdicts, [{ check: 'service/a', from: 'pass', to: 'inconclusive', blocks: true }]);
   t.equal(diff([resultOf()], [blind(resultOf())], {}, { failOn: 'critical' }).exit, 0);
   t.equal(diff([resultOf()], [blind(resultOf())], {}, { failOn: 'never' }).exit, 0);
@@ -91,7 +94,7 @@ t.test('a check that has become incomplete gives exit code 3, at the threshold o
   t.equal(diff([blind(resultOf())], [resultOf()]).exit, 0);
 });
 
-t.test('a waived or a mild finding is new and does not block', async t => {
+t.test('a new finding that is waived or below the threshold does not block', async t => {
   const waiver = { reason: 'moves', owner: 'team', until: '2027-01-31' };
   for (const finding of [
     { ...a, waiver },
@@ -112,7 +115,7 @@ t.test('a finding of a changed check is still known, and a note names the check'
 t.test('another cluster and swapped reports give notes', async t => {
   const { notes } = diff([with_()], [with_()], { started: '2027-01-16T12:00:00.000Z' }, { cluster: 'kind-other' });
   t.ok(notes.some(note => note.includes('kind-lab then, kind-other now')));
-  t.ok(notes.some(note => note.startsWith('The first report is the later one')));
+  t.ok(notes.some(note => note.startsWith('The first report is newer than the second')));
 });
 
 t.test('without waivers in the later run, the check of the waivers gives no note', async t => {

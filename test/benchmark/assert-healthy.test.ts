@@ -15,7 +15,7 @@ const report = (over: object = {}): string =>
     ...over,
   });
 
-t.test('a run that is what it should be gives its report', async t => {
+t.test('a healthy run returns its report', async t => {
   t.equal(assertHealthy({ code: 0, stdout: report(), stderr: '' }).checks.length, 2);
 });
 

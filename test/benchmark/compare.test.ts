@@ -2,7 +2,7 @@ import t from 'tap';
 import { compare } from '../../benchmark/compare.ts';
 import { figuresOf } from '../../benchmark/summary.ts';
 
-t.test('a run over recorded pages is whole, clear, and asks for nothing twice', async t => {
+t.test('a run over recorded pages is complete, passes, and repeats no request', async t => {
   const compared = await compare({ pods: 600, runs: 1 });
   t.equal(compared.pods, 600);
   t.ok(compared.objects > 1000, 'with all that belongs to Pods');
@@ -17,12 +17,12 @@ t.test('a run over recorded pages is whole, clear, and asks for nothing twice', 
   t.ok(pod_kib > 6 && pod_kib < 10, `Pods are as large as those of real clusters: ${pod_kib} KiB`);
 });
 
-t.test('a server that pages as it likes is noticed', async t => {
+t.test('a server that ignores the page size is detected', async t => {
   const { requests, requestsExpected, differences } = await compare({ pods: 600, runs: 1, pageSize: 200 });
   t.ok((requests ?? 0) > requestsExpected);
   t.match(differences, ['/api/v1/pods: 3 requests, 2 expected']);
 });
 
-t.test('a cluster that is too small for anything but the system is refused', async t => {
+t.test('a cluster size that fits only the system Pods is refused', async t => {
   await t.rejects(compare({ pods: 20, runs: 1 }), { message: /20 Pods has no room/ });
 });

@@ -35,7 +35,7 @@ for (const [limit, sizes] of [
   [5, [5]],
   [500, [5]],
 ] as const)
-  t.test(`pages of ${limit} hold everything once, in order`, async t => {
+  t.test(`pages of ${limit} contain every object once, in order`, async t => {
     const read = pages(list, limit);
     t.same(
       read.map(({ items }) => items.length),
@@ -49,7 +49,7 @@ for (const [limit, sizes] of [
     t.equal(read.at(-1)?.metadata.remainingItemCount, undefined);
   });
 
-t.test('a list that has outgrown its room is whole', async t => {
+t.test('a list that outgrows its buffer stays complete', async t => {
   const large = new RecordedList('Pod', 'v1');
   for (let i = 0; i < 200; i++) large.add([{ ...made(String(i)), text: 'x'.repeat(1000) }]);
   t.equal(pages(large, 7).flatMap(({ items }) => items).length, 200);
@@ -59,7 +59,7 @@ t.test('an empty list is one empty page', async t => {
   t.match(pages(new RecordedList('Pod', 'v1'), 500), [{ kind: 'PodList', apiVersion: 'v1', items: [], metadata: {} }]);
 });
 
-t.test('a token of somebody else is none', async t => {
+t.test('a foreign continue token is refused', async t => {
   for (const token of ['', 'abc', Buffer.from('{}').toString('base64url'), Buffer.from('null').toString('base64url')])
     t.equal(startOf(token), undefined, token);
 });

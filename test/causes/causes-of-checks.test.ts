@@ -79,7 +79,7 @@ json:
       lastTimestamp: '2026-01-01T11:59:00Z'
 `;
 
-t.test('a lost Node explains a taint that its loss brought, and no other', async t => {
+t.test('a lost Node explains only the taint that its loss caused', async t => {
   const causeWith = (taints: readonly string[]): Promise<string | undefined> =>
     causeOf(
       'scheduling/untolerated-taint',
@@ -90,7 +90,7 @@ t.test('a lost Node explains a taint that its loss brought, and no other', async
   t.equal(await causeWith([unreachable, 'dedicated']), 'scheduling/no-schedulable-nodes');
 });
 
-t.test('a lost Node that is reserved for other Pods is missed by none', async t => {
+t.test('a lost Node that is reserved for other Pods does not explain an unschedulable Pod', async t => {
   const full = node('full', []).replace("cpu: '4'", "cpu: '0'");
   const pod = waitingPod.replace("image: 'lab/box:1'", "image: 'lab/box:1', resources: { requests: { cpu: '1' } }");
   const causeWith = (taints: readonly string[]): Promise<string | undefined> =>
@@ -114,7 +114,7 @@ t.test('the outage of a zone explains the loss of its own Nodes', async t => {
   );
 });
 
-t.test('a lost Node elsewhere explains no mount that fails, not even by way of checks that there are not', async t => {
+t.test('a lost Node does not explain a FailedMount on another Node, not even through missing checks', async t => {
   const lost = node('lost', [unreachable], 'Unknown');
   t.equal(
     await causeOf('storage/mount-failed', ['node/heartbeat-lost'], lost + node('a', []) + failedMount('access denied')),
@@ -122,7 +122,7 @@ t.test('a lost Node elsewhere explains no mount that fails, not even by way of c
   );
 });
 
-t.test('a missing ConfigMap of the cluster explains no other missing ConfigMap', async t => {
+t.test('a missing cluster ConfigMap does not explain another missing ConfigMap', async t => {
   const causeWith = (configMap: string): Promise<string | undefined> =>
     causeOf(
       'config/configmap-reference-broken',
@@ -152,7 +152,7 @@ status:
   t.equal(await causeWith('settings'), undefined);
 });
 
-t.test('a quota explains the refusal that names it', async t => {
+t.test('a ResourceQuota explains the refusal that names it', async t => {
   const causeWith = (message: string): Promise<string | undefined> =>
     causeOf(
       'workload/replica-creation-blocked',
@@ -183,7 +183,7 @@ status:
   t.equal(await causeWith('violates PodSecurity "restricted:latest"'), undefined);
 });
 
-t.test('pressure on the disk of a Node explains only a mount that lacks space', async t => {
+t.test('DiskPressure on a Node explains only a mount that lacks space', async t => {
   const causeWith = (message: string): Promise<string | undefined> =>
     causeOf(
       'storage/mount-failed',
@@ -194,7 +194,7 @@ t.test('pressure on the disk of a Node explains only a mount that lacks space', 
   t.equal(await causeWith('hostPath type check failed: /data is not a directory'), undefined);
 });
 
-t.test('Pods that are not Ready explain an autoscaler that gets no metrics of theirs', async t => {
+t.test('Pods that are not Ready explain a HorizontalPodAutoscaler without their metrics', async t => {
   const causeWith = (message: string): Promise<string | undefined> =>
     causeOf(
       'rollout/hpa-inactive',
@@ -239,7 +239,7 @@ status:
   t.equal(await causeWith('missing request for cpu in container web of Pod web-5f-1'), undefined);
 });
 
-t.test('a Pod of DNS that has a Node does not wait for Nodes that take Pods', async t => {
+t.test('a lack of schedulable Nodes does not explain a DNS Pod that is already scheduled', async t => {
   const causeWith = (spec: string): Promise<string | undefined> =>
     causeOf(
       'dns/coredns-pending',

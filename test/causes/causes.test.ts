@@ -166,7 +166,7 @@ for (const [relation, effect, cause, expected, related] of relationTable)
     t.equal(holds(relation, effect, cause, related), expected),
   );
 
-t.test('the cause has the narrowest relation, then the earliest begin, then the lowest layer', async t => {
+t.test('the cause is chosen by narrowest relation, then earliest start, then lowest layer', async t => {
   const causedBy = { 'service/empty': { 'node/down': 'same-node', 'workload/crash': 'selector' } } as const;
   t.same(
     explain({
@@ -212,7 +212,7 @@ t.test('a finding that began more than a minute later explains nothing', async t
   t.equal(at('12'), 0);
 });
 
-t.test('a circle is cut at its widest edge', async t => {
+t.test('a cycle is cut at its widest edge', async t => {
   const causedBy = { 'x/a': { 'x/b': 'same-object' }, 'x/b': { 'x/a': 'cluster-wide' } } as const;
   t.same(explain({ findings: { 'x/a': ['Node worker'], 'x/b': ['Node worker'] }, causedBy }), [
     'x/b Node worker',
@@ -261,7 +261,7 @@ t.test('the search for causes goes through incomplete checks, and names them', a
   );
 });
 
-t.test('a way through an incomplete check leads from a workload to its Pods and their Node', async t => {
+t.test('a route through an incomplete check goes from a workload to its Pods and their Node', async t => {
   const causedBy = {
     'rollout/short': { 'node/stranded': 'owner' },
     'node/stranded': { 'node/down': 'same-node' },
@@ -275,7 +275,7 @@ t.test('a way through an incomplete check leads from a workload to its Pods and 
   t.same([down('Node worker'), down('Node other'), down('Node third')], [1, 1, 0]);
 });
 
-t.test('a way has at most three incomplete checks', async t => {
+t.test('a route has at most three incomplete checks', async t => {
   const chain = (length: number): number => {
     const ids = Array.from({ length }, (_, i) => `x/missing-${i}`);
     const steps = ['x/effect', ...ids, 'x/cause'];
@@ -292,7 +292,7 @@ t.test('a way has at most three incomplete checks', async t => {
   t.equal(chain(4), 0);
 });
 
-t.test('a circle of incomplete checks ends the search', async t => {
+t.test('a cycle of incomplete checks ends the search', async t => {
   const causedBy = {
     'x/a': { 'x/b': 'same-object' },
     'x/b': { 'x/c': 'same-object', 'x/b': 'same-object' },
@@ -301,7 +301,7 @@ t.test('a circle of incomplete checks ends the search', async t => {
   t.same(explain({ findings: { 'x/a': ['Node worker'] }, causedBy, notLookedAt: ['x/b', 'x/c'] }), ['x/a Node worker']);
 });
 
-t.test('a cluster-wide failure of DNS does not explain problems of the Pods of DNS', async t => {
+t.test('a cluster-wide DNS failure does not explain problems of the DNS Pods', async t => {
   const causedBy = { 'workload/crash': { 'dns/empty': 'cluster-wide', 'node/down': 'cluster-wide' } } as const;
   const findings = { 'dns/empty': ['Service kube-system/kube-dns'], 'workload/crash': ['Pod shop/web-1'] };
   const crash = ['workload/crash Pod shop/web-1'];

@@ -13,7 +13,7 @@ const recording = [
 const run = (t: Test, env: Readonly<Record<string, string>>, args: readonly string[] = recording, cwd = '/') =>
   withoutStack(t, ['run', '--no-config', '-q', ...args], { env, cwd });
 
-t.test('a switch is off where its variable says so, and on where it says that', async t => {
+t.test('an environment variable turns a boolean flag on or off', async t => {
   const cwd = t.testdir({});
   await run(t, { KUBEFAULT_REPORTER: 'json=before.json' }, recording, cwd);
   const compared = [...recording, '--baseline', 'before.json'];
@@ -22,21 +22,21 @@ t.test('a switch is off where its variable says so, and on where it says that', 
   t.equal((await run(t, { KUBEFAULT_FAIL_ON_NEW: 'true' }, compared, cwd)).exit, 0);
   const { exit, stderr } = await run(t, { KUBEFAULT_FAIL_ON_NEW: 'maybe' }, compared, cwd);
   t.equal(exit, 2);
-  t.match(stderr, /KUBEFAULT_FAIL_ON_NEW is true or false, found "maybe"\n {2}kubefault run --help/);
+  t.match(stderr, /KUBEFAULT_FAIL_ON_NEW must be true or false, found "maybe"\n {2}kubefault run --help/);
 });
 
-t.test('an empty variable is none, unless it names the cluster: the default may be another one', async t => {
+t.test('an empty environment variable is ignored, unless it selects the cluster', async t => {
   const empty = { KUBEFAULT_SKIP: '', KUBEFAULT_PROFILE: '', KUBEFAULT_NAMESPACE: '', KUBEFAULT_WAIVERS: '' };
   t.equal((await run(t, empty)).exit, 1);
   for (const name of ['KUBECONFIG', 'CONTEXT', 'SNAPSHOT', 'KIND_CLUSTER']) {
     const { exit, stdout, stderr } = await run(t, { [`KUBEFAULT_${name}`]: '' }, []);
     t.same([exit, stdout], [2, ''], name);
-    t.match(stderr, new RegExp(`from env 'KUBEFAULT_${name}' is invalid\\. It is empty`));
+    t.match(stderr, new RegExp(`from env 'KUBEFAULT_${name}' is invalid\\. The value is empty`));
   }
   t.equal((await run(t, {}, ['--kubeconfig', ''])).exit, 2);
 });
 
-t.test('several reports fit into one variable', async t => {
+t.test('one environment variable can list several reports', async t => {
   const cwd = t.testdir({});
   t.equal((await run(t, { KUBEFAULT_REPORTER: 'json=a,b.json,junit=out.xml,console' }, recording, cwd)).exit, 1);
   t.same(readdirSync(cwd).toSorted(), ['a,b.json', 'out.xml']);

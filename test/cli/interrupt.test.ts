@@ -100,7 +100,7 @@ async function interrupt(
 const config = 'plugins: [./ours]\nsettle: 1h\n';
 const checks = ['local:*/*', '--profile', 'all'];
 
-t.test('while a plugin loads and does not come back', async t => {
+t.test('a signal stops a run while a plugin hangs during loading', async t => {
   const { server } = await serve(t, ({ url }) => cluster(url));
   const hangs = "process.stderr.write('loading\\n'); await new Promise(resolve => setTimeout(resolve, 60_000));";
   const started = start(t, {
@@ -112,7 +112,7 @@ t.test('while a plugin loads and does not come back', async t => {
   t.match(await interrupt(t, started), { target: 'nothing', checks: [] });
 });
 
-t.test('while a credential plugin waits for its user', async t => {
+t.test('a signal stops a run while a credential plugin waits for input', async t => {
   // Credentials are for servers of https only. This server is never reached.
   const kubeconfig = JSON.parse(kubeconfigFor('https://127.0.0.1:6443'));
   kubeconfig.users[0].user = {
@@ -136,7 +136,7 @@ t.test('while a credential plugin waits for its user', async t => {
 });
 
 for (const signal of ['SIGINT', 'SIGTERM'] as const)
-  t.test(`while the server does not answer: ${signal}`, async t => {
+  t.test(`a signal stops a run while the server does not answer: ${signal}`, async t => {
     let asked = (): void => {};
     const hanging = new Promise<void>(resolve => (asked = resolve));
     const { server } = await serve(t, ({ url }) => (url === '/version' ? cluster(url) : asked()));
@@ -150,7 +150,7 @@ for (const [when, attempts] of [
   ['just now', 1],
   ['for seconds', 2],
 ] as const)
-  t.test(`while a check does not come back, ${when}`, async t => {
+  t.test(`a signal stops a run while a check hangs, ${when}`, async t => {
     const { server } = await serve(t, ({ url }) => cluster(url));
     const spins = "process.stderr.write('spinning\\n'); report('bad', {}); for (;;);";
     const started = start(
@@ -165,7 +165,7 @@ for (const [when, attempts] of [
   });
 
 for (const signal of ['SIGINT', 'SIGTERM'] as const)
-  t.test(`while it waits for what is young: ${signal}`, async t => {
+  t.test(`a signal stops a run while it waits for young problems: ${signal}`, async t => {
     const { server } = await serve(t, ({ url }) => cluster(url));
     const started = start(
       t,
@@ -177,7 +177,7 @@ for (const signal of ['SIGINT', 'SIGTERM'] as const)
     t.match(json.checks, [{ verdict: 'inconclusive', findings: [{ state: 'unsettled', text: 'is bad' }] }]);
   });
 
-t.test('at any other moment: the report is whole, and never that of a run that was not interrupted', async t => {
+t.test('after a signal at any other moment, the report is complete and marked as interrupted', async t => {
   const { server } = await serve(t, ({ url }) => cluster(url));
   for (let wait = 0; wait < 1_000; wait += 50) {
     const { child, cwd } = start(

@@ -5,7 +5,7 @@ import { readConfigFile } from '../../src/config/read-config.ts';
 import { reportOf } from '../baseline/report-of.ts';
 import { resultOf } from '../results/result-of.ts';
 
-t.test('a baseline lies beside the configuration that names it, and one that is given wins', async t => {
+t.test('a baseline path is relative to the configuration, and --baseline overrides it', async t => {
   const folder = t.testdir({
     below: { 'c.yaml': 'baseline: before.json', 'before.json': JSON.stringify(reportOf([resultOf()])) },
     'other.json': JSON.stringify(reportOf([resultOf()], { cluster: 'kind-other' })),
@@ -19,6 +19,6 @@ t.test('a baseline lies beside the configuration that names it, and one that is 
   await t.rejects(loadBaseline({ config, configFile }, join(folder, 'empty.json')), { code: 'ERR_INPUT' });
   await t.rejects(loadBaseline({ config: { baseline: 'gone.json' }, configFile }), {
     code: 'ERR_INPUT',
-    message: /below\/gone\.json: there is no such file/,
+    message: /below\/gone\.json: no such file/,
   });
 });

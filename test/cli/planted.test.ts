@@ -119,7 +119,7 @@ async function outputs(t: Parameters<typeof serve>[0], { lists, logs, keeps }: R
 }
 
 t.test(
-  'no planted credential is in any report, recording, log or error, even of a check that tells everything',
+  'no planted credential is in any report, recording, log or error, even if a check prints everything',
   async t => {
     const world = cluster(Math.ceil(5_000 / (countOfShapes * countOfPlaces)));
     t.ok(world.count >= 5_000, `${world.count} planted`);

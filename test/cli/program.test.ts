@@ -20,7 +20,7 @@ const commands = [
   'version',
 ];
 
-t.test('help names every command and every exit code, and is no failure', async t => {
+t.test('help lists every command and exit code, and exits with 0', async t => {
   for (const args of [[], ['--help'], ['-h'], ['help']]) {
     const { exit, stdout, stderr } = await withoutStack(t, args);
     t.same([exit, stderr], [0, ''], args.join(' '));
@@ -29,7 +29,7 @@ t.test('help names every command and every exit code, and is no failure', async 
   }
 });
 
-t.test('each command has a help of its own', async t => {
+t.test('each command has its own help', async t => {
   for (const command of commands)
     for (const args of [
       [command, '--help'],
@@ -41,7 +41,7 @@ t.test('each command has a help of its own', async t => {
     }
 });
 
-t.test('what is not understood is exit 2, with the nearest right name', async t => {
+t.test('an unknown command or option gives exit code 2, with the nearest valid name', async t => {
   const cases = [
     [['runn'], /unknown command 'runn'; did you mean run\?\n/],
     [['scan'], /unknown command 'scan'; did you mean run\?\n/],
@@ -64,7 +64,7 @@ t.test('what is not understood is exit 2, with the nearest right name', async t 
     [['diff', 'only-one.json'], /missing required argument 'new'/],
     [['diff', 'a.json', 'b.json', '-o', 'xml'], /Allowed choices are text, markdown, json/],
     [['-x'], /unknown option '-x'/],
-    [['run', '--skip', ''], /option '--skip <check>' argument '' is invalid\. It is empty/],
+    [['run', '--skip', ''], /option '--skip <check>' argument '' is invalid\. The value is empty/],
     [['--debug'], /^Usage: kubefault/],
   ] as const;
   const ended = await Promise.all(
@@ -78,7 +78,7 @@ t.test('what is not understood is exit 2, with the nearest right name', async t 
   }
 });
 
-t.test('a reader who leaves is no failure', async t => {
+t.test('a closed pipe is not an error', async t => {
   const main = `'${process.execPath}' '${packageRoot}/dist/src/cli/main.js'`;
   const recording = `--snapshot '${packageRoot}/clusters/examples/broken-shop' --captured-at 2026-11-21T19:23:11Z`;
   const cases = [
@@ -102,7 +102,7 @@ t.test('a reader who leaves is no failure', async t => {
     }
 });
 
-t.test('standard output that cannot be written is exit 2, and takes no report from the others', async t => {
+t.test('unwritable standard output gives exit code 2, and the other reports are still written', async t => {
   const cwd = t.testdir({});
   const main = `'${process.execPath}' '${packageRoot}/dist/src/cli/main.js'`;
   const recording = `--snapshot '${packageRoot}/clusters/examples/broken-shop' --captured-at 2026-11-21T19:23:11Z`;

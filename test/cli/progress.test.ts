@@ -35,7 +35,7 @@ const seconds = (count: number): void => {
   for (let i = 0; i < count; i++) mock.timers.tick(1_000);
 };
 
-t.test('a log that is silent for half a minute says that the run goes on, until it ends', async t => {
+t.test('after 30 seconds without output, a log gets a line that the run continues', async t => {
   const log = await written(t, false, () => {
     const progress = new Progress(false);
     progress.say('reading');
@@ -53,12 +53,12 @@ t.test('a log that is silent for half a minute says that the run goes on, until 
   ]);
 });
 
-t.test('nothing that a server says is a command for the log', async t => {
+t.test('control sequences from a server do not reach the log', async t => {
   const log = await written(t, false, () => new Progress(false).say('reading v1\n::error::x\n##vso[task.complete]'));
   t.same(log, 'reading v1 ⏎ ::error::x ⏎ # #vso[task.complete]\n');
 });
 
-t.test('a line of several clusters says of which it is', async t => {
+t.test('with several clusters, each line names its cluster', async t => {
   const log = await written(t, true, () => {
     const [red, blue] = [new Progress(false, 'red'), new Progress(false, 'blue\u001b[2J')];
     red.say('reading');
@@ -68,7 +68,7 @@ t.test('a line of several clusters says of which it is', async t => {
   t.same(log.split('\n').filter(Boolean), ['red: reading', 'blue\ufffd: reading']);
 });
 
-t.test('a live line never wraps: it could not be taken back', async t => {
+t.test('a live progress line never wraps, so that it can be erased', async t => {
   const log = await written(t, true, () => {
     const progress = new Progress(false);
     progress.say('x'.repeat(100));
@@ -78,7 +78,7 @@ t.test('a live line never wraps: it could not be taken back', async t => {
   t.equal(log, `\r\u001b[K${'x'.repeat(38)}…\r\u001b[K`);
 });
 
-t.test('--quiet is quiet', async t => {
+t.test('--quiet prints no progress', async t => {
   const log = await written(t, false, () => {
     const progress = new Progress(true);
     progress.say('reading');
@@ -88,7 +88,7 @@ t.test('--quiet is quiet', async t => {
   t.equal(log, '');
 });
 
-t.test('a log gets one line for each step of a run, a terminal each check', async t => {
+t.test('a log gets a line for each step of a run, and a terminal for each check', async t => {
   const about = { until: '2026-01-01T12:10:00Z', unsettled: 2, blocks: ['Node x: is gone'] };
   const show = (): void => {
     const progress = new Progress(false);

@@ -39,7 +39,7 @@ t.test('one run writes several reports, which agree', async t => {
   t.same(readdirSync(cwd).toSorted(), ['out.json', 'out.xml'], 'and nothing else is left behind');
 });
 
-t.test('-o json owns standard output: it is JSON and nothing else, and the console yields', async t => {
+t.test('with -o json, standard output has only JSON and no console report', async t => {
   const { exit, stdout, stderr } = await withoutStack(t, [...run, ...recording, '-o', 'json', '-r', 'console']);
   t.equal(exit, 1);
   t.equal(JSON.parse(stdout).exit, 1);
@@ -49,7 +49,7 @@ t.test('-o json owns standard output: it is JSON and nothing else, and the conso
   t.match(alone.stderr, /^reading recording /m, 'progress goes to standard error');
 });
 
-t.test('a file has one owner too, and -o may name one', async t => {
+t.test('only one report can go to a file, and -o can name a file', async t => {
   const cwd = t.testdir({});
   const { exit, stderr } = await withoutStack(t, [...run, ...recording, '-r', 'json=x', '-r', 'junit=./x'], { cwd });
   t.equal(exit, 2);
@@ -58,7 +58,7 @@ t.test('a file has one owner too, and -o may name one', async t => {
   t.same(readdirSync(cwd), ['y']);
 });
 
-t.test('standard output has one owner', async t => {
+t.test('only one report can go to standard output', async t => {
   for (const reporters of [
     ['-r', 'json=-', '-r', 'junit=-'],
     ['-r', 'json', '-o', 'junit'],
@@ -70,18 +70,18 @@ t.test('standard output has one owner', async t => {
   }
 });
 
-t.test('an unknown format is refused with the nearest one', async t => {
+t.test('an unknown format is refused with the nearest name', async t => {
   const { exit, stderr } = await withoutStack(t, [...run, ...recording, '-r', 'junitt=out.xml'], {
     cwd: t.testdir({}),
   });
   t.equal(exit, 2);
   t.match(
     stderr,
-    /no reporter is called "junitt"; the nearest is junit\n {2}known reporters: console, wide, json, yaml, junit/,
+    /unknown reporter "junitt"; the nearest is junit\n {2}known reporters: console, wide, json, yaml, junit/,
   );
 });
 
-t.test('a report that cannot be written is refused before the cluster is asked anything', async t => {
+t.test('a report that cannot be written is refused before any request to the cluster', async t => {
   const { server, requests } = await serve(t, () => 404);
   const cwd = t.testdir({ config: kubeconfigFor(server), 'a-file': '' });
   for (const path of ['nowhere/out.xml', 'a-file/out.xml']) {
@@ -91,22 +91,22 @@ t.test('a report that cannot be written is refused before the cluster is asked a
       { cwd },
     );
     t.same([exit, stdout], [2, ''], path);
-    t.match(stderr, new RegExp(`report ${path} cannot be written: .*\\n {2}its folder must exist`));
+    t.match(stderr, new RegExp(`report ${path} cannot be written: .*\\n {2}the folder must exist`));
   }
   t.equal(requests.length, 0);
   t.notOk(existsSync(join(cwd, 'fine.json')), 'the trial leaves nothing behind');
 });
 
-t.test('a folder in the place of a report is refused, and stays', async t => {
+t.test('a folder at the path of a report is refused, and is not changed', async t => {
   const cwd = t.testdir({ 'out.xml': {} });
   const { exit, stderr } = await withoutStack(t, [...run, ...recording, '-r', 'junit=out.xml'], { cwd });
   t.equal(exit, 2);
-  t.match(stderr, /report out\.xml cannot be written: it is a directory/);
+  t.match(stderr, /report out\.xml cannot be written: the path is a directory/);
   t.ok(statSync(join(cwd, 'out.xml')).isDirectory());
   t.same(readdirSync(cwd), ['out.xml']);
 });
 
-t.test('on a full disk there is no half report and no half recording, and the run says so', t => {
+t.test('on a full disk, no partial report or recording is left, and the run reports the error', t => {
   const cwd = t.testdir({});
   const files = Object.fromEntries(reporterNames.map(name => [name, `${name.replace(':', '-')}.out`]));
   const flags = Object.entries(files).flatMap(([name, file]) => ['-r', `${name}=${file}`]);
@@ -118,14 +118,13 @@ t.test('on a full disk there is no half report and no half recording, and the ru
     encoding: 'utf8',
   });
   t.equal(status, 2);
-  for (const file of Object.values(files))
-    t.match(stderr, `report ${file} cannot be written: a file may not be so large`);
-  t.match(stderr, 'recording x.tgz cannot be written: a file may not be so large');
+  for (const file of Object.values(files)) t.match(stderr, `report ${file} cannot be written: the file is too large`);
+  t.match(stderr, 'recording x.tgz cannot be written: the file is too large');
   t.same(readdirSync(cwd), []);
   t.end();
 });
 
-t.test('an old report does not outlive a cluster that cannot be read: the new one is red', async t => {
+t.test('if the cluster cannot be read, a failing report replaces the old report', async t => {
   const green = '<testsuites tests="1" failures="0" errors="0"/>';
   const { server } = await serve(t, ({ url }, response) =>
     url === '/version' ? response.writeHead(200).end('<html>') : 404,
@@ -137,7 +136,7 @@ t.test('an old report does not outlive a cluster that cannot be read: the new on
     { cwd },
   );
   t.equal(exit, 3);
-  t.match(stderr, /is no Kubernetes API server: expected JSON with gitVersion/);
+  t.match(stderr, /is not a Kubernetes API server: expected JSON with gitVersion/);
   const json = JSON.parse(readFileSync(join(cwd, 'out.json'), 'utf8'));
   t.equal(json.exit, 3);
   t.equal(json.verdicts.pass, 0);
@@ -147,7 +146,7 @@ t.test('an old report does not outlive a cluster that cannot be read: the new on
   t.match(xml, /<error /);
 });
 
-t.test('a file has no colours, whatever the console has', async t => {
+t.test('a report file has no colours, even if the console has', async t => {
   const cwd = t.testdir({});
   const { stdout } = await withoutStack(
     t,
@@ -160,7 +159,7 @@ t.test('a file has no colours, whatever the console has', async t => {
   t.notOk((await withoutStack(t, [...run, ...recording])).stdout.includes(escape), 'nor has a pipe');
 });
 
-t.test('an old report does not outlive a run that ends without one', async t => {
+t.test('a run that exits without a report removes the old report', async t => {
   const cwd = t.testdir({});
   const file = join(cwd, 'out.json');
   const old = '{"exit":0}';

@@ -15,11 +15,11 @@ t.test('the time runs only between resume and pause', async t => {
   limit.resume();
   t.equal(limit.reached, undefined);
   await once(limit.signal, 'abort');
-  t.equal(limit.reached, 'the run reached its limit of 1ms (--run-timeout)');
+  t.equal(limit.reached, 'the run timed out after 1ms (--run-timeout)');
   t.match(limit.signal.reason, { name: 'TimeoutError', message: limit.reached });
 });
 
-t.test('a signal ends the reading too, and is no limit', async t => {
+t.test('a signal stops the reading too, and does not count as a timeout', async t => {
   const interruption = new AbortController();
   const limit = new RunLimit(2 ** 40, '34 years', interruption.signal);
   limit.resume();
@@ -28,7 +28,7 @@ t.test('a signal ends the reading too, and is no limit', async t => {
   limit.pause();
 });
 
-t.test('a server that hangs ends a run at its limit, with a report that says so', async t => {
+t.test('if the server hangs, the run times out and the report says so', async t => {
   const { server } = await serve(t, ({ url }) => (url === '/version' ? { gitVersion: 'v1.34.0' } : undefined));
   const files = { config: kubeconfigFor(server), 'limit.yaml': 'runTimeout: 1s\n' };
   for (const [args, env] of [
@@ -45,8 +45,8 @@ t.test('a server that hangs ends a run at its limit, with a report that says so'
     t.equal(exit, 3, stderr);
     const report = JSON.parse(readFileSync(join(cwd, 'out.json'), 'utf8'));
     t.match(report, { exit: 3, interrupted: false, verdicts: { pass: 0, fail: 0 } });
-    const limit = 'the run reached its limit of 1s (--run-timeout)';
-    t.ok(report.reasons.includes(`${limit}: what was not read by then is missing`), report.reasons.join());
+    const limit = 'the run timed out after 1s (--run-timeout)';
+    t.ok(report.reasons.includes(`${limit}: some evidence was not read`), report.reasons.join());
     const isCut = ({ gaps }: any): boolean => gaps.some(({ detail }: any) => detail.includes(limit));
     // A check of planned upgrades needs no list if no upgrade is planned.
     t.ok(report.checks.every((check: any) => isCut(check) || check.verdict === 'not-applicable'));
@@ -54,7 +54,7 @@ t.test('a server that hangs ends a run at its limit, with a report that says so'
   }
 });
 
-t.test('a limit that is no time is refused', async t => {
+t.test('a limit that is not a duration is refused', async t => {
   const { exit, stderr } = await withoutStack(t, ['run', '--no-config', '--run-timeout', 'soon']);
   t.equal(exit, 2);
   t.match(stderr, /--run-timeout takes a duration such as 90s or 1h30m, found "soon"/);

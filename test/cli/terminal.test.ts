@@ -1,7 +1,7 @@
 import t from 'tap';
 import { shorten, textTable, useColor } from '../../src/cli/terminal.ts';
 
-t.test('columns stand under each other, whatever script their cells are in', async t => {
+t.test('columns are aligned for characters of any width', async t => {
   const rows = textTable([
     ['a', 'x'],
     ['日本語', 'y'],
@@ -13,7 +13,7 @@ t.test('columns stand under each other, whatever script their cells are in', asy
   t.same(textTable([['a', '']]), ['a']);
 });
 
-t.test('a line is cut where the terminal ends, and between characters', async t => {
+t.test('a line is cut at the terminal width, between characters', async t => {
   t.equal(shorten('short', 10), 'short');
   t.equal(shorten('exactly ten', 11), 'exactly ten');
   t.equal(shorten('one too many', 11), 'one too ma…');
@@ -21,7 +21,7 @@ t.test('a line is cut where the terminal ends, and between characters', async t 
   t.equal(shorten('👩‍👩‍👧👩‍👩‍👧', 3), '👩‍👩‍👧…');
 });
 
-t.test('the flag wins over the environment, and that over the terminal', async t => {
+t.test('the colour flag overrides the environment, and the environment overrides the terminal', async t => {
   const names = ['NO_COLOR', 'FORCE_COLOR', 'TERM'] as const;
   const before = { ...process.env };
   t.teardown(() => {

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { readInput } from '../../src/cli/user-files.ts';
 
-t.test('a file is read however a shell saved it', async t => {
+t.test('a file is read in any encoding that a shell writes', async t => {
   const path = t.testdir({
     'utf8.json': '\ufeff{"a": "é"}',
     'utf16.json': Buffer.from('\ufeff{"a": "é"}', 'utf16le'),

@@ -35,7 +35,7 @@ t.test('diff posts the difference as data and as text', async t => {
   t.match(bodies, [{ text: /^BLOCKED\n/, cluster: String, exit: 1, added: [{ check: 'service/a', blocks: true }] }]);
 });
 
-t.test('Slack gets a text in which nothing is markup', async t => {
+t.test('Slack gets a text with all markup escaped', async t => {
   const { url, bodies } = await webhook(t, 200);
   const env = { KUBEFAULT_WEBHOOK: url, KUBEFAULT_WEBHOOK_FORMAT: 'slack' };
   const { exit } = await withoutStack(t, ['diff', 'old.json', 'new.json'], { cwd: nights(t), env });
@@ -44,7 +44,7 @@ t.test('Slack gets a text in which nothing is markup', async t => {
   t.match(bodies[0].text, /^```\nBLOCKED\n.*is &lt;b&gt; &amp; '''.*\n```$/s);
 });
 
-t.test('a webhook that refuses is exit 2, and its secret address stays secret', async t => {
+t.test('a webhook error gives exit code 2, and the secret URL is not printed', async t => {
   const { url } = await webhook(t, 404);
   const cwd = nights(t);
   const refused = await withoutStack(t, ['diff', 'old.json', 'new.json', '--webhook', url], { cwd });
@@ -62,5 +62,5 @@ t.test('a webhook that refuses is exit 2, and its secret address stays secret', 
   const unreachable = await withoutStack(t, ['diff', 'old.json', 'new.json', '--webhook', gone], { cwd });
   t.match([unreachable.exit, unreachable.stderr], [2, /did not accept the message: .*ECONNREFUSED/]);
   const invalid = await withoutStack(t, ['diff', 'old.json', 'new.json', '--webhook', 'secret'], { cwd });
-  t.match([invalid.exit, invalid.stderr], [2, /--webhook takes a URL/]);
+  t.match([invalid.exit, invalid.stderr], [2, /--webhook takes an http or https URL/]);
 });

@@ -7,7 +7,7 @@ import { configSchema } from '../../src/config/config-schema.ts';
 import { packageRoot } from '../../src/package-root.ts';
 import { parseDuration } from '../../src/text/duration.ts';
 
-t.test('the schema for editors is that of the built-in checks', async t => {
+t.test('the schema for editors matches the built-in checks', async t => {
   const generated = readFileSync(join(packageRoot, 'src/config/config.schema.json'), 'utf8');
   t.same(JSON.parse(generated), JSON.parse(JSON.stringify(configSchema(builtin.checks))), 'npm run generate writes it');
 });

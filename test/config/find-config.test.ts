@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { configNames, findConfig } from '../../src/config/find-config.ts';
 
-t.test('the nearest configuration counts, from a folder upwards', async t => {
+t.test('the nearest configuration in a folder or its parents is used', async t => {
   const path = t.testdir({
     '.git': {},
     'kubefault.config.yaml': '',
@@ -14,7 +14,7 @@ t.test('the nearest configuration counts, from a folder upwards', async t => {
   t.equal(findConfig(join(path, 'other')), join(path, 'kubefault.config.yaml'));
 });
 
-t.test('it is not looked for outside the repository', async t => {
+t.test('the search does not leave the repository', async t => {
   const path = t.testdir({
     '.git': {},
     'kubefault.config.yaml': '',
@@ -25,12 +25,12 @@ t.test('it is not looked for outside the repository', async t => {
   t.equal(findConfig(join(path, 'worktree/sub')), undefined, 'in a worktree .git is a file');
 });
 
-t.test('the root of the repository is still within it', async t => {
+t.test('the search includes the root of the repository', async t => {
   const path = t.testdir({ '.git': {}, 'kubefault.config.yaml': '', sub: {} });
   t.equal(findConfig(join(path, 'sub')), join(path, 'kubefault.config.yaml'));
 });
 
-t.test('of several in one folder the first of a fixed order counts', async t => {
+t.test('of several configurations in one folder, the first in a fixed order is used', async t => {
   const names = ['ts', 'mts', 'js', 'mjs', 'yaml', 'yml', 'json'].map(extension => `kubefault.config.${extension}`);
   t.same(configNames, names);
   for (const [i, name] of names.entries()) {
@@ -39,7 +39,7 @@ t.test('of several in one folder the first of a fixed order counts', async t => 
   }
 });
 
-t.test('a configuration of another name is none', async t => {
+t.test('a file with another name is not a configuration', async t => {
   const path = t.testdir({
     '.git': {},
     'kubefault.yaml': '',
@@ -49,7 +49,7 @@ t.test('a configuration of another name is none', async t => {
   t.equal(findConfig(path), undefined);
 });
 
-t.test('capitals, and .txt as Notepad adds it, make no other name', async t => {
+t.test('upper-case letters and the .txt suffix of Notepad are accepted in the name', async t => {
   const find = (...files: string[]) => {
     const path = t.testdir({ '.git': {}, ...Object.fromEntries(files.map(file => [file, ''])) });
     return findConfig(path)?.slice(path.length + 1);

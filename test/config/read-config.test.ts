@@ -7,7 +7,7 @@ const read = async (t: Test, name: string, text: string) => await readConfigFile
 
 const content = { profile: 'all', checks: { 'service/x': { options: { a: 1 } } } };
 
-t.test('YAML, JSON, TypeScript and JavaScript say the same', async t => {
+t.test('YAML, JSON, TypeScript and JavaScript give the same configuration', async t => {
   const texts = {
     'a.yaml': 'profile: all\nchecks:\n  service/x:\n    options: { a: 1 }\n',
     'a.yml': 'profile: all\nchecks: { service/x: { options: { a: 1 } } }\n',
@@ -20,12 +20,12 @@ t.test('YAML, JSON, TypeScript and JavaScript say the same', async t => {
   for (const [name, text] of Object.entries(texts)) t.same((await read(t, name, text)).content, content, name);
 });
 
-t.test('a TypeScript configuration may use the SDK, without any package beside it', async t => {
+t.test('a TypeScript configuration can import the SDK without an installed package', async t => {
   const text = `import { parseDuration } from 'kubefault/sdk';\nexport default { qps: parseDuration('2s') };\n`;
   t.same((await read(t, 'a.ts', text)).content, { qps: 2000 });
 });
 
-t.test('an empty configuration says nothing', async t => {
+t.test('an empty configuration has no settings', async t => {
   for (const [name, text] of [
     ['a.yaml', ''],
     ['b.yaml', '# later\n'],
@@ -36,7 +36,7 @@ t.test('an empty configuration says nothing', async t => {
     t.same((await read(t, name, text)).content, {}, name);
 });
 
-t.test('each value knows its place, and each key', async t => {
+t.test('each key and value has its line and column', async t => {
   const { path, place } = await read(
     t,
     'a.yaml',
@@ -50,13 +50,13 @@ t.test('each value knows its place, and each key', async t => {
   t.equal(place([], 'value'), `${path}:1:1`);
 });
 
-t.test('in code a value has no line, and its path is named', async t => {
+t.test('a value in a code file has a field path instead of a line', async t => {
   const { path, place } = await read(t, 'a.mjs', 'export default {};');
   t.equal(place(['checks', 'service/x'], 'key'), `${path} (checks.service/x)`);
   t.equal(place([], 'value'), path);
 });
 
-t.test('what is not well-formed is refused with file, line and column', async t => {
+t.test('a syntax error is refused with file, line and column', async t => {
   const cases = [
     ['a.yaml', 'profile: all\nskip: [a/b\n', /^(.*)a\.yaml:3:1: \S/],
     ['b.json', '{\n  "profile": "all",\n  "skip" []\n}', /^(.*)b\.json:3:\d+: \S/],
@@ -70,7 +70,7 @@ t.test('what is not well-formed is refused with file, line and column', async t 
   }
 });
 
-t.test('aliases are refused: a configuration is what it says where it says it', async t => {
+t.test('YAML aliases are refused', async t => {
   const cases = {
     'alias.yaml': ['skip: &all [a/b]\nnamespaces: *all\n', '2:13'],
     'nowhere.yaml': ['skip: *nowhere\n', '1:7'],
@@ -81,7 +81,7 @@ t.test('aliases are refused: a configuration is what it says where it says it', 
     await t.rejects(readConfigFile(path), {
       code: 'ERR_CONFIG_SYNTAX',
       exit: 2,
-      message: new RegExp(`^${path}:${place}: an alias; write the value itself$`),
+      message: new RegExp(`^${path}:${place}: YAML aliases are not supported; write the value itself$`),
     });
   }
   t.same(
@@ -99,10 +99,10 @@ t.test('a file that cannot be read or run is refused by name', async t => {
     'broken.mjs': 'export default {',
   });
   const cases = {
-    'gone.yaml': /there is no such file/,
+    'gone.yaml': /no such file/,
     'gone.mjs': /gone\.mjs/,
     'gone.ts': /gone\.ts/,
-    'folder.yaml': /it is a directory/,
+    'folder.yaml': /the path is a directory/,
     'throws.mjs': /not today/,
     'broken.ts': /broken\.ts/,
     'broken.mjs': /broken\.mjs/,
@@ -134,7 +134,7 @@ t.test('a file is read as editors, PowerShell and Windows save it', async t => {
   t.match(place(['profile'], 'key'), /b\.json:2:11$/);
 });
 
-t.test('a file in the legacy code page of Windows is read with its letters', async t => {
+t.test('a file in the legacy Windows code page is decoded correctly', async t => {
   const path = t.testdir({ 'a.yaml': Buffer.from('profile: all\nskip: [Büro]\n', 'latin1') });
   t.same((await readConfigFile(join(path, 'a.yaml'))).content, { profile: 'all', skip: ['Büro'] });
 });

@@ -31,7 +31,7 @@ async function complaint(t: Test, text: string, name = 'c.yaml'): Promise<string
   }
 }
 
-t.test('a full configuration is taken as it stands', async t => {
+t.test('a complete configuration is accepted unchanged', async t => {
   const text = `
 $schema: ./node_modules/kubefault/src/config/config.schema.json
 plugins: [kubefault-plugin-acme, ./checks, { path: ./more, name: more }]
@@ -95,16 +95,19 @@ const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: str
     ['checks:\n  node/not-ready:\n    options:\n      x: 1', '4:7: checks.node/not-ready.options has no "x"'],
   ],
   'a value that is none of the possible ones is refused with them': [
-    ['failOn: hihg', '1:9: failOn is one of critical, high, medium, low, never, found "hihg"; did you mean "high"?'],
-    ['profile: everything', '1:10: profile is one of platform, workloads, all, found "everything"'],
+    [
+      'failOn: hihg',
+      '1:9: failOn must be one of critical, high, medium, low, never, found "hihg"; did you mean "high"?',
+    ],
+    ['profile: everything', '1:10: profile must be one of platform, workloads, all, found "everything"'],
     [
       'checks:\n  acme:storage/unbacked:\n    options: { mode: 7 }',
-      '3:22: checks.acme:storage/unbacked.options.mode is one of strict, lax, found 7',
+      '3:22: checks.acme:storage/unbacked.options.mode must be one of strict, lax, found 7',
     ],
   ],
   'a duration has a unit': [
     ['profile: all\ngrace: 10 minutes', '2:8: grace is a duration such as "90s" or "1h30m", found "10 minutes"'],
-    ['timeout: 90', '1:10: timeout is of type string, found 90'],
+    ['timeout: 90', '1:10: timeout must be of type string, found 90'],
     ['requestTimeout: -5s', '1:17: requestTimeout is a duration such as "90s" or "1h30m", found "-5s"'],
     [
       'checks:\n  service/no-ready-endpoints:\n    options:\n      slowerThan: soon',
@@ -112,16 +115,16 @@ const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: str
     ],
   ],
   'a value of another type is refused': [
-    ['skip: node/*', '1:7: skip is of type array, found "node/*"'],
-    ['namespaces:\n  - shop\n  - 7', '3:5: namespaces.1 is of type string, found 7'],
-    ['qps: "5"', '1:6: qps is of type number, found "5"'],
-    ['- profile', '1:1: the configuration is of type object, found ["profile"]'],
-    ['all', '1:1: the configuration is of type object, found "all"'],
+    ['skip: node/*', '1:7: skip must be of type array, found "node/*"'],
+    ['namespaces:\n  - shop\n  - 7', '3:5: namespaces.1 must be of type string, found 7'],
+    ['qps: "5"', '1:6: qps must be of type number, found "5"'],
+    ['- profile', '1:1: the configuration must be of type object, found ["profile"]'],
+    ['all', '1:1: the configuration must be of type object, found "all"'],
     [
       'checks:\n  service/no-ready-endpoints:\n    options:\n      least: 1.5',
-      '4:14: checks.service/no-ready-endpoints.options.least is of type integer, found 1.5',
+      '4:14: checks.service/no-ready-endpoints.options.least must be of type integer, found 1.5',
     ],
-    ['context:', '1:9: context is of type string, found null'],
+    ['context:', '1:9: context must be of type string, found null'],
   ],
   'a value out of bounds is refused': [
     ['qps: 0', '1:6: qps must be > 0, found 0'],
@@ -134,7 +137,7 @@ const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: str
   'what is expected of a cluster, and what a run may do, is one of what there is': [
     ['expect:\n  node: 3', '2:3: expect has no "node"; did you mean "nodes"?'],
     ['expect: { nodes: 0 }', '1:18: expect.nodes must be >= 1, found 0'],
-    ['expect: { namespaces: shop }', '1:23: expect.namespaces is of type array, found "shop"'],
+    ['expect: { namespaces: shop }', '1:23: expect.namespaces must be of type array, found "shop"'],
     ['expect: { uid: "" }', '1:16: expect.uid must NOT have fewer than 1 characters, found ""'],
     [
       'allow: [node-prox]',
@@ -145,13 +148,13 @@ const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: str
       '1:8: deny.0 is one of events, logs, secrets, node-proxy, metrics, exec, probe, node-access, privileged-pods, history, found "api"',
     ],
     ['settle: ten', '1:9: settle is a duration such as "90s" or "1h30m", found "ten"'],
-    ['failOnNew: "yes"', '1:12: failOnNew is of type boolean, found "yes"'],
+    ['failOnNew: "yes"', '1:12: failOnNew must be of type boolean, found "yes"'],
     ['baseline: ""', '1:11: baseline must NOT have fewer than 1 characters, found ""'],
   ],
   'a plugin is a name, or a folder with a prefix': [
     ['plugins:\n  - { path: ./x }', '2:5: plugins.0 must have required property \'name\', found {"path":"./x"}'],
     ['plugins:\n  - { path: ./x, name: y, nmae: z }', '2:27: plugins.0 has no "nmae"; did you mean "name"?'],
-    ['plugins: [7]', '1:11: plugins.0 is of type string, found 7'],
+    ['plugins: [7]', '1:11: plugins.0 must be of type string, found 7'],
     [
       'plugins:\n  - { path: ./x, name: Not Good }',
       '2:24: plugins.0.name must match pattern "^[a-z][a-z0-9-]*$", found "Not Good"',
@@ -164,7 +167,7 @@ for (const [name, rows] of Object.entries(cases))
     for (const [text, says] of rows) t.equal(await complaint(t, text), says, text);
   });
 
-t.test('in code the path stands for line and column', async t => {
+t.test('errors in a code file name the field path instead of line and column', async t => {
   const text = 'export default { checks: { "node/not-redy": {} } };';
   t.equal(
     await complaint(t, text, 'c.mjs'),

@@ -4,7 +4,7 @@ import { decode } from '../../src/decoding/decode.ts';
 import { fromRecordedJson, toRecordedJson } from '../../src/decoding/hidden-values.ts';
 import { Pod } from '../../src/resources/pod.ts';
 
-t.test('a variable shows the hosts that it names, and nothing else of its value', t => {
+t.test('an environment variable exposes only the hosts in its value', t => {
   const cases: readonly (readonly [name: string, value: unknown, addresses: readonly string[]])[] = [
     ['DB_HOST', 'db', ['db']],
     ['DB_URL', 'postgres://shop:hunter2@db:5432/orders?sslmode=off', ['db:5432']],

@@ -25,19 +25,19 @@ const reason = (touch: () => unknown): string | undefined => {
   }
 };
 
-t.test('kind and API version are those of the resource: the items of a list do not say them', async t => {
+t.test('list items get the kind and apiVersion of their resource', async t => {
   const { kind, apiVersion } = decode(Pod, pod());
   t.same([kind, apiVersion], ['Pod', 'v1']);
 });
 
-t.test('an explicit null is not there', async t => {
+t.test('a field with the value null is absent', async t => {
   const object = decode(Pod, pod({ spec: { containers: null, nodeName: null, tolerations: [null, { key: 'a' }] } }));
   t.notOk('containers' in object.spec);
   t.notOk('nodeName' in object.spec);
   t.same(object.spec.tolerations, [{ key: 'a' }]);
 });
 
-t.test('a label may have the name of a member that every plain object has', async t => {
+t.test('a label may have the name of a property of Object.prototype', async t => {
   const object = decode(
     Pod,
     JSON.parse('{"metadata":{"name":"a","namespace":"b","labels":{"__proto__":"x","app":"y"}},"spec":{}}'),
@@ -48,7 +48,7 @@ t.test('a label may have the name of a member that every plain object has', asyn
   t.equal(({} as any).x, undefined);
 });
 
-t.test('managed fields are reduced to who owns what, and when', async t => {
+t.test('managedFields are reduced to manager, fields and time', async t => {
   const object = decode(Pod, {
     metadata: {
       name: 'a',
@@ -70,7 +70,7 @@ t.test('managed fields are reduced to who owns what, and when', async t => {
   t.notOk('fieldsV1' in object.metadata.managedFields[0]);
 });
 
-t.test('masked and dropped values are gaps when touched, never undefined, and their keys can be seen', async t => {
+t.test('reading a masked or dropped value is a gap, never undefined, and its key stays visible', async t => {
   const container = { name: 'web', env: [{ name: 'TOKEN', value: 'planted' }, { name: 'EMPTY' }] };
   const { spec } = decode(
     Pod,
@@ -103,7 +103,7 @@ t.test('masked and dropped values are gaps when touched, never undefined, and th
   );
 });
 
-t.test('the copy of a manifest that kubectl keeps in an annotation is masked everywhere', async t => {
+t.test('the last-applied-configuration annotation is masked everywhere', async t => {
   const key = 'kubectl.kubernetes.io/last-applied-configuration';
   const { metadata } = decode(Pod, {
     metadata: { name: 'a', namespace: 'b', annotations: { [key]: 'planted', other: 'x' } },
@@ -154,7 +154,7 @@ t.test('everything is frozen', async t => {
     t.throws(change, TypeError);
 });
 
-t.test('what is no object of the resource is refused', async t => {
+t.test('a value that is not an object of the resource is refused', async t => {
   const nested = Array.from({ length: 300 }).reduce<object>(inner => ({ inner }), {});
   for (const [raw, says] of [
     [null, /not an object/],
@@ -173,7 +173,7 @@ t.test('what is no object of the resource is refused', async t => {
   }
 });
 
-t.test('equal parts of many objects are one, and nothing else is', async t => {
+t.test('only equal parts of objects are shared', async t => {
   const pool = new Map<string, object>();
   const labelled = (name: string, app: string): any =>
     decode(
@@ -206,7 +206,7 @@ t.test('a part with a hidden value is not shared, and stays hidden', async t => 
     );
 });
 
-t.test('a map is not shared with an object that reads alike: it would get a prototype', async t => {
+t.test('a map is not shared with an equal object, which has a prototype', async t => {
   const spec = { containers: [{ resources: {} }], nodeSelector: {} };
   const object = decode(Pod, { metadata: { name: 'a', namespace: 'shop', labels: {} }, spec }, new Set(), new Map());
   t.equal(object.metadata.labels.constructor, undefined);
@@ -255,7 +255,7 @@ t.test('no planted credential can be read anywhere in an object, kept values inc
   t.same(missed, []);
 });
 
-t.test('a text is redacted by what it says and by its key', async t => {
+t.test('a string is redacted by its content and by its key', async t => {
   const { metadata, spec, status } = decode(Database, {
     metadata: {
       name: 'main',
@@ -302,7 +302,7 @@ t.test('a text is redacted by what it says and by its key', async t => {
   t.equal(status.conditions[0].message, 'cannot log in with password: <redacted>');
 });
 
-t.test('what checks decide on stays: references, names, digests, certificates, selectors', async t => {
+t.test('references, names, digests, certificates and selectors are not redacted', async t => {
   const certificate = Buffer.from('-----BEGIN CERTIFICATE-----\nMIIC\n-----END CERTIFICATE-----\n').toString('base64');
   const raw = () => ({
     metadata: {
@@ -356,7 +356,7 @@ t.test('what checks decide on stays: references, names, digests, certificates, s
   t.same(decoded, JSON.parse(JSON.stringify(raw())));
 });
 
-t.test('no key is changed, and what is no text stays, whatever its key', async t => {
+t.test('keys and values that are not strings are never changed', async t => {
   const token = ['gh', 'p_', new Dice(2).text(36, 'abcdefghijklmnopqrstuvwxyz')].join('');
   const { spec } = decode(Database, {
     metadata: { name: 'a', namespace: 'b' },

@@ -32,29 +32,26 @@ function meet(keeps: ReadonlySet<string>, look: () => unknown): unknown {
   }
 }
 
-t.test(
-  'an object that was recorded is what it was: values, maps, reduced fields, and gaps where there were gaps',
-  async t => {
-    const live = decode(Pod, copy(pod));
-    const replayed = decode(Pod, fromRecordedJson(toRecordedJson(live, none)));
-    const value = (object: any) => object.spec.containers[0].env[0].value;
-    t.match(
-      meet(none, () => value(live)),
-      { reason: 'masked', key: 'spec.containers[].env[].value' },
-    );
-    t.same(
-      meet(none, () => value(replayed)),
-      meet(none, () => value(live)),
-    );
-    t.equal(replayed.spec.containers[0].env[1].value, undefined, 'what was not there is not there');
-    t.same(replayed.metadata, live.metadata);
-    t.equal(replayed.metadata.labels.toString, undefined, 'labels have no prototype');
-    t.notMatch(toRecordedJson(live, none), /hunter2/);
-    t.equal(toRecordedJson(replayed, none), toRecordedJson(live, none), 'a recording of a recording is the same');
-  },
-);
+t.test('a recorded object keeps its values, maps, reduced fields and gaps', async t => {
+  const live = decode(Pod, copy(pod));
+  const replayed = decode(Pod, fromRecordedJson(toRecordedJson(live, none)));
+  const value = (object: any) => object.spec.containers[0].env[0].value;
+  t.match(
+    meet(none, () => value(live)),
+    { reason: 'masked', key: 'spec.containers[].env[].value' },
+  );
+  t.same(
+    meet(none, () => value(replayed)),
+    meet(none, () => value(live)),
+  );
+  t.equal(replayed.spec.containers[0].env[1].value, undefined, 'what was not there is not there');
+  t.same(replayed.metadata, live.metadata);
+  t.equal(replayed.metadata.labels.toString, undefined, 'labels have no prototype');
+  t.notMatch(toRecordedJson(live, none), /hunter2/);
+  t.equal(toRecordedJson(replayed, none), toRecordedJson(live, none), 'a recording of a recording is the same');
+});
 
-t.test('a kept value is recorded, for those who keep it and for nobody else', async t => {
+t.test('a kept value is recorded, and visible only to checks that keep it', async t => {
   const name = 'ConfigMap shop/m data.kept';
   const keeps = new Set([name]);
   const text = toRecordedJson(decode(ConfigMap, copy(map), keeps), keeps);
@@ -81,7 +78,7 @@ t.test('a kept value is recorded, for those who keep it and for nobody else', as
   );
 });
 
-t.test('what was dropped or masked stays a gap for a later version that would do neither', async t => {
+t.test('a dropped or masked value stays a gap for a later version that would keep it', async t => {
   const node = { metadata: { name: 'n' }, spec: {}, status: { images: [{ names: ['x'] }], phase: 'Running' } };
   const text = toRecordedJson(decode(Node, copy(node)), none);
   const open = { ...Node, drops: [], masks: [] } as unknown as AnyResource;
@@ -102,7 +99,7 @@ t.test('what was dropped or masked stays a gap for a later version that would do
   );
 });
 
-t.test('what only looks like the mark of a recording is a value', async t => {
+t.test('a value that only resembles the marker of a recording stays a value', async t => {
   const Odd = defineResource<any>()({ id: 'example.org/v1/Odd', plural: 'odds', namespaced: false, custom: true });
   const odd = {
     metadata: { name: 'o' },
@@ -118,7 +115,7 @@ t.test('what only looks like the mark of a recording is a value', async t => {
   t.same(decode(Odd, fromRecordedJson(toRecordedJson(live, none))).spec, odd.spec);
 });
 
-t.test('names that are members of every object survive', async t => {
+t.test('keys that are properties of Object.prototype survive a recording', async t => {
   const text = '{"metadata":{"name":"o"},"spec":{"__proto__":{"x":1},"constructor":"c"}}';
   const Odd = defineResource<any>()({ id: 'example.org/v1/Odd', plural: 'odds', namespaced: false, custom: true });
   const replayed = decode(Odd, fromRecordedJson(toRecordedJson(decode(Odd, JSON.parse(text)), none)));

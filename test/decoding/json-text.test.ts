@@ -1,7 +1,7 @@
 import t from 'tap';
 import { afterValue } from '../../src/decoding/json-text.ts';
 
-t.test('a value ends where JSON says so', async t => {
+t.test('the end of a JSON value is found', async t => {
   for (const value of ['"a"', '"\\"]\\\\"', '"é"', '0', '-1.5e+3', 'true', 'null', '{}', '[]', '{"a}":["]",{"b":[]}]}'])
     for (const [before, after] of [
       ['[', ']'],
@@ -14,7 +14,7 @@ t.test('a value ends where JSON says so', async t => {
     }
 });
 
-t.test('a value that does not end is refused', async t => {
+t.test('an unterminated value is refused', async t => {
   for (const text of ['', '"a', '"a\\"', '12', '[1,2', '{"a":{}', '{"a":"}'])
     t.throws(() => afterValue(Buffer.from(text), 0), SyntaxError, text);
 });

@@ -170,11 +170,11 @@ const cases: Readonly<Record<string, readonly object[]>> = {
 };
 
 for (const [what, raws] of Object.entries(cases))
-  t.test(`what is read beside others is what is read alone: ${what}`, async t => {
+  t.test(`an object decodes the same in a list as alone: ${what}`, async t => {
     for (const [beside, alone] of both(Pod, raws)) t.same(beside, alone);
   });
 
-t.test('so it is whatever differs anywhere', async t => {
+t.test('an object decodes the same in a list as alone, whichever field differs', async t => {
   const first = pod(
     'web-1',
     {
@@ -238,7 +238,7 @@ t.test('so it is whatever differs anywhere', async t => {
   t.ok(compared > 2_000, `${compared} compared`);
 });
 
-t.test('a part in which nothing differs is the same part; what differs is its own', async t => {
+t.test('equal parts are shared, and different parts are not', async t => {
   const raws = ['a', 'b', 'c'].map(name => pod(name, { containers: [container(), container({ name })] }));
   const [a, b, c] = [...new ListReader(Pod, none, undefined).read(pageOf(...raws))] as readonly any[];
   t.equal(b.spec.containers[0], a.spec.containers[0]);
@@ -253,7 +253,7 @@ t.test('a part in which nothing differs is the same part; what differs is its ow
   );
 });
 
-t.test('a kept value is lent to nobody, and a masked one stays masked beside it', async t => {
+t.test('a kept value is not shared, and a masked value beside it stays masked', async t => {
   const map = (name: string, value: string): object => ({
     metadata: { name, namespace: 'kube-system' },
     data: { Corefile: value },
@@ -265,7 +265,7 @@ t.test('a kept value is lent to nobody, and a masked one stays masked beside it'
     t.throws(() => data.Corefile, GapError, 'nobody has declared it here');
 });
 
-t.test('what is dropped is dropped of each', async t => {
+t.test('a dropped field is dropped from every object', async t => {
   const node = (name: string): object => ({ metadata: { name }, spec: {}, status: { images: [{ names: [name] }] } });
   for (const [beside, alone] of both(Node, [node('a'), node('b'), node('c')])) t.same(beside, alone);
 });
@@ -279,7 +279,7 @@ t.test('lists in which hardly any two objects are alike are read as well', async
   t.pass();
 });
 
-t.test('an object without a name is refused, whatever was before it', async t => {
+t.test('an object without a name is refused, whatever object precedes it', async t => {
   const raws = [pod('a', { containers: [] }), pod('b', { containers: [] }), pod('', { containers: [] })];
   t.throws(() => [...new ListReader(Pod, none, undefined).read(pageOf(...raws))], Malformed);
 });
@@ -290,7 +290,7 @@ t.test('an object that is nested too deep is refused', async t => {
   t.throws(() => [...new ListReader(Pod, none, undefined).read({ items })], Malformed);
 });
 
-t.test('a text that ends anywhere, or goes on elsewhere, is refused', async t => {
+t.test('truncated JSON and unexpected trailing text are refused', async t => {
   const { items } = pageOf(
     pod('a', { containers: [container()] }),
     pod('b', { priority: 1, containers: [container()] }),
@@ -304,13 +304,13 @@ t.test('a text that ends anywhere, or goes on elsewhere, is refused', async t =>
     t.throws(() => read(Buffer.from(broken)), Malformed, broken.slice(-20));
 });
 
-t.test('items that were parsed already are decoded one by one, and no items are none', async t => {
+t.test('parsed items are decoded one by one, and missing items are an empty list', async t => {
   const reader = new ListReader(Pod, none, undefined);
   t.equal([...reader.read({ items: [pod('a', {})] })].length, 1);
   for (const page of [{}, { items: null }, pageOf()]) t.same([...reader.read(page)], []);
 });
 
-t.test('protobuf that ends anywhere, or with a part that is too long, is refused', async t => {
+t.test('truncated protobuf and a field that is too long are refused', async t => {
   // The name of a Pod in a namespace, and an empty spec.
   const items = Buffer.from([18, 13, 10, 9, 10, 1, 97, 26, 4, 115, 104, 111, 112, 18, 0]);
   const read = (bytes: Buffer): readonly unknown[] => [
@@ -324,7 +324,7 @@ t.test('protobuf that ends anywhere, or with a part that is too long, is refused
   t.throws(() => read(tooLong), Malformed);
 });
 
-t.test('a Pod in protobuf is read although its fields can be taken for those of the Pod before', async t => {
+t.test('a Pod in protobuf is decoded correctly, even if its fields resemble those of the previous Pod', async t => {
   const field = (number: number, ...parts: readonly (string | Buffer)[]): Buffer => {
     const content = Buffer.concat(parts.map(part => Buffer.from(part)));
     return Buffer.concat([Buffer.from([number * 8 + 2, content.length]), content]);

@@ -3,13 +3,13 @@ import { type Page, readPage } from '../../src/decoding/read-page.ts';
 
 const read = (text: string): Page | null => readPage(Buffer.from(text));
 
-t.test('as API servers write it, a page is read up to its items', async t => {
+t.test('a page in the format of the API server is parsed only up to its items', async t => {
   const page = read('{"kind":"PodList","apiVersion":"v1","metadata":{"continue":"é"},"items":[{"a":1}]}');
   t.match(page, { kind: 'PodList', metadata: { continue: 'é' } });
   t.equal(String(page?.items), '{"a":1}]}');
 });
 
-t.test('all others are parsed whole', async t => {
+t.test('a page in any other format is parsed completely', async t => {
   for (const text of [
     '{"kind":"PodList","items":[{"a":1}],"metadata":{"continue":"more"}}',
     '{"items":[],"kind":"PodList","metadata":{}}',
@@ -23,7 +23,7 @@ t.test('all others are parsed whole', async t => {
     t.same(read(text), JSON.parse(text), text);
 });
 
-t.test('what is no JSON is refused', async t => {
+t.test('invalid JSON is refused', async t => {
   for (const text of [
     '',
     '<html>',

@@ -20,7 +20,7 @@ const document = (format: 'text' | 'json') =>
 const answerOf = (format: 'text' | 'json', status: number, text: string) =>
   toDocumentAnswer({ document: document(format), key: {} }, { status, text }, anytime);
 
-t.test('a text is redacted, also where it comes with an error', async t => {
+t.test('a text is redacted, even in an error response', async t => {
   for (const format of ['text', 'json'] as const)
     t.same(answerOf(format, 500, `[-]etcd failed: password=${x}\n`).answer, {
       status: 500,
@@ -29,7 +29,7 @@ t.test('a text is redacted, also where it comes with an error', async t => {
   t.equal(answerOf('text', 200, `a\ntoken: ${x}\nb`).answer?.text, 'a\ntoken: <redacted>\nb');
 });
 
-t.test('JSON is redacted as an object is, by what it says and by its keys', async t => {
+t.test('JSON is redacted like an object, by its values and by its keys', async t => {
   const said = { auth: { password: x, file: '/etc/token' }, items: [`https://a:${x}@b`, null], empty: null };
   t.same(answerOf('json', 200, JSON.stringify(said)).answer, {
     status: 200,
@@ -39,12 +39,12 @@ t.test('JSON is redacted as an object is, by what it says and by its keys', asyn
   t.equal(answerOf('json', 200, JSON.stringify(`token=${x}`)).answer?.json, 'token=<redacted>');
 });
 
-t.test('a broken answer and a refusal say nothing of what came', async t => {
+t.test('errors for a malformed or refused response do not contain its body', async t => {
   t.notMatch(answerOf('json', 200, `{"password":"${x}`).gap?.detail, x);
   t.notMatch(answerOf('text', 503, `password=${x}`).gap?.detail, x);
 });
 
-t.test('a log that was cut off is not taken for a whole one because a key in it is redacted', async t => {
+t.test('a truncated log does not count as complete after a key in it is redacted', async t => {
   const key = ['-----BEGIN PRIVATE', ' KEY-----\n', `${x}${x}${x}\n`.repeat(30), '-----END PRIVATE KEY-----\n'].join(
     '',
   );

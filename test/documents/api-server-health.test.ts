@@ -13,7 +13,7 @@ function read(status: number, text: string): unknown {
   return gap?.reason ?? value;
 }
 
-t.test('each line of an answer is a check, whatever its name', async t => {
+t.test('each line of a response is a health check, whatever its name', async t => {
   t.same(
     read(200, '[+]ping ok\n[+]poststarthook/rbac/bootstrap-roles ok\n[+]etcd excluded: ok\nreadyz check passed\n'),
     {
@@ -36,7 +36,7 @@ t.test('each line of an answer is a check, whatever its name', async t => {
   });
 });
 
-t.test('without lines the status alone is an answer, if the API server gave it', async t => {
+t.test('a response without lines counts by its status, if it comes from the API server', async t => {
   const status = { kind: 'Status', apiVersion: 'v1', status: 'Failure', code: 503 };
   t.same(read(200, 'ok'), { healthy: true, status: 200, checks: [] });
   for (const [code, text] of [
@@ -47,7 +47,7 @@ t.test('without lines the status alone is an answer, if the API server gave it',
     t.same(read(code, text), { healthy: false, status: code, checks: [] });
 });
 
-t.test('what a load balancer or a proxy says is no answer of the API server', async t => {
+t.test('a response of a load balancer or a proxy is not a response of the API server', async t => {
   const page = '<html><body><h1>503 Service Unavailable</h1>\nreadyz check failed, or so\n</body></html>';
   for (const text of [page, 'no healthy upstream', '', 'null', '{"error":"no Status"}', '{"kind":'])
     t.equal(read(503, text), 'server-error', JSON.stringify(text));

@@ -15,13 +15,13 @@ function read(json: unknown): unknown {
   return gap?.reason ?? value;
 }
 
-t.test('an object of then, or that there was none, with its time', async t => {
+t.test('an earlier object, or its absence, is returned with its time', async t => {
   t.same(read({ ...time, object: lease }), { ...time, object: lease });
   t.same(read(time), { ...time, object: undefined });
   t.same(read({ ...time, object: null }), { ...time, object: undefined });
 });
 
-t.test('without a time, or without metadata, it compares with nothing', async t => {
+t.test('an earlier object without a time or without metadata is refused', async t => {
   t.equal(read({ object: lease }), 'malformed');
   t.equal(read({ ...time, to: 5, object: lease }), 'malformed');
   t.equal(read({ ...time, object: { spec: {} } }), 'malformed');

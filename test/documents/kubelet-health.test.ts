@@ -22,7 +22,7 @@ t.test('each answer names the problem of the kubelet', async t => {
   }
 });
 
-t.test('a refusal of the API server itself is no answer of the kubelet', async t => {
+t.test('a refusal by the API server is not a response of the kubelet', async t => {
   const text = JSON.stringify({
     kind: 'Status',
     code: 403,

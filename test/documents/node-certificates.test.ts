@@ -33,7 +33,7 @@ const kubeconfig = (data: string): string =>
   `users:\n- name: admin\n  user:\n    ${data}\n    client-key-data: c2VjcmV0LWtleQ==\n`;
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
-t.test('certificates of files and of kubeconfigs, and nothing else, leave the machine', async t => {
+t.test('only certificates from files and kubeconfigs leave the Node', async t => {
   const output = await onMachine(t, {
     '/etc/kubernetes/pki/ca.crt': `${authority}${leaf}`,
     '/etc/kubernetes/pki/ca.key': 'secret key',
@@ -56,7 +56,7 @@ t.test('certificates of files and of kubeconfigs, and nothing else, leave the ma
   t.match(found[3], { subject: 'CN=kube-apiserver', ends: /^2027-11-21T/ });
 });
 
-t.test('a kubeconfig may name the file of its certificate', async t => {
+t.test('a kubeconfig may reference its certificate by a path', async t => {
   const folder = mkdtempSync(join(tmpdir(), 'kubefault-test-'));
   t.teardown(() => rmSync(folder, { recursive: true, force: true }));
   const named = join(folder, 'scheduler.pem');
@@ -66,11 +66,11 @@ t.test('a kubeconfig may name the file of its certificate', async t => {
   await t.rejects(onMachine(t, { '/etc/kubernetes/scheduler.conf': kubeconfig('client-certificate: /nowhere/x.pem') }));
 });
 
-t.test('a machine without any says so', async t => {
+t.test('a Node without certificates gives an empty list', async t => {
   t.same(decode(answer(await onMachine(t, {}))), []);
 });
 
-t.test('what is no certificate, breaks off or comes from elsewhere is not taken for an answer', async t => {
+t.test('invalid certificates, truncated output and output of another machine are refused', async t => {
   const output = await onMachine(t, { '/etc/kubernetes/pki/ca.crt': authority });
   t.throws(() => answer(output.replace(/\nend\n$/, '\n')), Malformed);
   t.throws(() => answer(''), Malformed);

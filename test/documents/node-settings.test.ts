@@ -23,7 +23,7 @@ t.test('each output has its name, and a command without output is absent', async
   t.same(decode(NodeSettings, output), { forwarding: '1', units: 'Id=a\n\nId=b' });
 });
 
-t.test('of certificates, only the names and the judgement are kept', async t => {
+t.test('only the names and the validation result of certificates are kept', async t => {
   const output = (signer: string): string =>
     ['machine 6f1d', 'kubeletCertificate', indented(leaf), 'authority', indented(signer), 'end'].join('\n');
   const certificate = { name: 'kube-apiserver', organization: '', issuer: 'CN=kubernetes' };
@@ -31,7 +31,7 @@ t.test('of certificates, only the names and the judgement are kept', async t => 
   t.same(decode(NodeSettings, output(leaf)), { certificate: { ...certificate, isTrusted: false } });
 });
 
-t.test('a snapshot is whole if its checksum is right', async t => {
+t.test('an etcd snapshot is complete if its checksum is correct', async t => {
   const output = 'machine 6f1d\n/backup/a.db 4128 ab12 ab12\n/backup/b.db 900 - incomplete\nend\n';
   t.same(decode(EtcdSnapshots, output), [
     { file: '/backup/a.db', bytes: 4128, isWhole: true },

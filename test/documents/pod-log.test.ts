@@ -28,7 +28,7 @@ function gapIn(look: () => unknown): Gap | undefined {
   }
 }
 
-t.test('a log that may have been cut shows its end, and not all of it', async t => {
+t.test('a log that may be truncated gives its last lines, and does not count as complete', async t => {
   const log = read('one\ntwo\n', { cut: true });
   t.same(
     log.tail.map(({ text }) => text),
@@ -41,7 +41,7 @@ t.test('a log that may have been cut shows its end, and not all of it', async t 
   t.equal(read('one\ntwo\n').lines.length, 2, 'one that was read in full shows all');
 });
 
-t.test('a log of more lines than are asked for is not known in full, cut or not', async t => {
+t.test('a log with more lines than requested is incomplete', async t => {
   const text = Array.from({ length: 2_000 }, (_, i) => `${i}\n`).join('');
   for (const cut of [true, false])
     t.match(
@@ -50,13 +50,13 @@ t.test('a log of more lines than are asked for is not known in full, cut or not'
     );
 });
 
-t.test('where lines have no times, what looks like one belongs to the line', async t => {
+t.test('in a log without timestamps, text that resembles a timestamp belongs to the line', async t => {
   const row = '2026-02-01T11:00:00Z started';
   t.match(read(`${row}\n`, { untimed: true }).lines, [{ at: undefined, text: row }]);
   t.match(read(`${row}\n`).lines, [{ at: '2026-02-01T11:00:00Z', text: 'started' }]);
 });
 
-t.test('a line of which a part is hidden is never text', async t => {
+t.test('a partly hidden line is never returned as text', async t => {
   for (const mask of ['***HIDDEN***', '***TOKEN_PASSWORD_A1B2C3***', '***TOKEN_GENERIC_0F0F0F***_2']) {
     const { tail, lines } = read(`fine\nlogin as ${mask} failed\n`, { hides: true });
     t.equal(tail[0]?.text, 'fine');
@@ -78,7 +78,7 @@ t.test('a line of which a part is hidden is never text', async t => {
   t.equal(read('a *** b ***\n', { hides: true }).tail[0]?.text, 'a *** b ***');
 });
 
-t.test('half a surrogate pair does no harm, in a name or in a line', async t => {
+t.test('a lone surrogate in a name or a line does no harm', async t => {
   const half = '\ud83d';
   t.match(
     PodLog.request?.({ namespace: 'shop', pod: `a${half}`, container: half }),
@@ -90,7 +90,7 @@ t.test('half a surrogate pair does no harm, in a name or in a line', async t => 
   ]);
 });
 
-t.test('each way in which the kubelet says that there is no log is known', async t => {
+t.test('each kubelet message for a missing log is recognized', async t => {
   for (const text of [
     'previous terminated container "web" in pod "a" not found',
     'container "web" in pod "a" is waiting to start: ContainerCreating',

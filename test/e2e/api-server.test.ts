@@ -68,7 +68,7 @@ async function suite(): Promise<void> {
     t.same([objects, gap], [[], undefined]);
   });
 
-  await t.test('a refused list is a gap that says what to grant, not an empty list', async t => {
+  await t.test('a forbidden list is a gap that names the permission, and not an empty list', async t => {
     const source = await open('nobody');
     const { objects, gap } = await source.collect(Pod, { keeps: none });
     await source.close();
@@ -76,7 +76,7 @@ async function suite(): Promise<void> {
     t.match(gap, { of: 'v1/Pod', reason: 'forbidden', detail: /nobody/, remedy: /list on pods/ });
   });
 
-  await t.test('with -n, a list that is refused for all namespaces is read in those', async t => {
+  await t.test('with -n, a list that is forbidden cluster-wide is read in the selected namespaces', async t => {
     const source = await open('limited');
     const { objects, gap, seen } = await source.collect(Pod, { keeps: none, namespaces: ['shop', 'other'] });
     await source.close();
@@ -85,7 +85,7 @@ async function suite(): Promise<void> {
     t.same([...(seen ?? [])], ['shop']);
   });
 
-  await t.test('a list that expires between two pages is begun anew, and its pages are never mixed', async t => {
+  await t.test('a list that expires between two pages is restarted, and its pages are never mixed', async t => {
     // etcd forgets the revision of the first page while the second one is asked for.
     const source = await open('reader', 5);
     let requests = 0;
@@ -123,7 +123,7 @@ async function suite(): Promise<void> {
     t.match(gap, { of: 'v1/Pod', reason: 'expired' });
   });
 
-  await t.test('a custom resource that is not installed is an empty list; a built-in one is a gap', async t => {
+  await t.test('a missing custom resource is an empty list, and a missing built-in resource is a gap', async t => {
     const source = await open('reader');
     const about = { id: 'cert-manager.io/v1/Certificate', plural: 'certificates', namespaced: true } as const;
     const custom = await source.collect(defineResource<unknown>()({ ...about, custom: true }), { keeps: none });
@@ -133,7 +133,7 @@ async function suite(): Promise<void> {
     t.equal(builtin.gap?.reason, 'not-served');
   });
 
-  await t.test('a resource that its group does not serve is told from a group that is not there', async t => {
+  await t.test('a resource that its API group does not serve is distinguished from a missing API group', async t => {
     const source = await open('reader');
     const resource = defineResource<unknown>()({
       id: 'apps/v1/Sidecar',
@@ -146,7 +146,7 @@ async function suite(): Promise<void> {
     t.equal(gap, undefined, 'the group lists its resources, and this is none of them');
   });
 
-  await t.test('values of environment variables are forgotten while decoding', async t => {
+  await t.test('values of environment variables are removed during decoding', async t => {
     const source = await open('reader');
     const { objects } = await source.collect(Pod, { keeps: none });
     await source.close();
@@ -158,7 +158,7 @@ async function suite(): Promise<void> {
     );
   });
 
-  await t.test('an in-house check from a folder judges a custom resource', async t => {
+  await t.test('a custom check from a folder examines a custom resource', async t => {
     const folder = t.testdir({ 'kubefault.config.yaml': `plugins: [{ path: '${acme}', name: acme }]\n` });
     const judge = async (): Promise<any> => {
       const { stdout } = await runKubefault(
@@ -199,7 +199,7 @@ async function suite(): Promise<void> {
     t.equal(exit, 0, stdout);
   });
 
-  await t.test('a run without rights passes nothing and names what to grant', async t => {
+  await t.test('a run without permissions passes nothing and names the permissions to grant', async t => {
     const result = await report(['--kubeconfig', api.kubeconfig('nobody'), '--profile', 'all']);
     t.equal(result.exit, 3);
     const idsOf = (wanted: string): readonly string[] =>
@@ -217,13 +217,13 @@ async function suite(): Promise<void> {
         t.match(gaps, [{ reason: 'forbidden', remedy: /^grant the verb list on / }], resource);
   });
 
-  await t.test('a cluster without a Ready node is not judged', async t => {
+  await t.test('a cluster without a Ready Node does not pass', async t => {
     const result = await report(['--kubeconfig', api.kubeconfig('reader'), '--profile', 'all', '--fail-on', 'never']);
     t.equal(result.exit, 3);
     t.match(result.reasons, [/no Node is Ready/]);
   });
 
-  await t.test('wrong credentials are exit 3, with a way out and without a stack', async t => {
+  await t.test('wrong credentials give exit code 3, with a hint and without a stack trace', async t => {
     const { exit, stderr, stdout } = await runKubefault([
       'run',
       '--no-config',
@@ -232,7 +232,7 @@ async function suite(): Promise<void> {
       api.kubeconfig('reader', 'wrong'),
     ]);
     t.equal(exit, 3);
-    t.match(stderr, /does not accept the credentials of context test \(401\)\n {2}log in again/);
+    t.match(stderr, /does not accept the credentials of context test \(401 Unauthorized\)\n {2}log in again/);
     t.notMatch(stderr + stdout, /\n\s+at /);
   });
 }

@@ -4,7 +4,7 @@ import { figuresOf } from '../../benchmark/summary.ts';
 import { missing } from './api-server.ts';
 import { needs } from './needs.ts';
 
-t.test('a real API server holds the same cluster', async t => {
+t.test('the benchmark cluster is the same on a real API server', async t => {
   if (missing) return needs(t, missing);
   const compared = await compare({ pods: 600, runs: 1, server: 'real' });
   t.ok(compared.objects > 1000, 'with all that belongs to Pods');

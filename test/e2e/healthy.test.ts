@@ -64,13 +64,13 @@ spec:
 `;
 
 async function suite(workers: number): Promise<void> {
-  await t.test(`a healthy cluster of ${workers + 1} Nodes, judged with the role that is printed`, async t => {
+  await t.test(`a healthy cluster of ${workers + 1} Nodes passes with the printed role`, async t => {
     const folder = mkdtempSync(join(tmpdir(), 'kubefault-test-'));
     t.teardown(() => rmSync(folder, { recursive: true, force: true }));
     await withKindCluster(`kubefault-healthy-${randomBytes(3).toString('hex')}`, { workers }, async cluster => {
       const { kubectl, name } = cluster;
       const kubeconfig = await asPrinted(cluster, folder);
-      await t.test('as it was made', t => isHealthy(t, kubeconfig));
+      await t.test('directly after its creation', t => isHealthy(t, kubeconfig));
       await kubectl(['create', 'namespace', 'shop']);
       await kubectl(['apply', '-f', '-'], application('web', { replicas: 3 }));
       await t.test('while an application starts', t => isHealthy(t, kubeconfig));

@@ -101,7 +101,7 @@ async function suite(t: Test, { name, kubeconfig, kubectl: fed, onNode }: KindCl
     });
   };
 
-  await t.test('an idle cluster is judged with few requests, none of them twice', async t => {
+  await t.test('an idle cluster is examined with few requests, and no request is repeated', async t => {
     await healthy(t);
     const proxied = join(folder, 'proxied');
     const { asked, close } = await countingProxy(kubeconfig, proxied);
@@ -132,7 +132,7 @@ async function suite(t: Test, { name, kubeconfig, kubectl: fed, onNode }: KindCl
     await dumpsAgree(t);
   });
 
-  await t.test('with no more than the stock role view, a run says what it could judge and what not', async t => {
+  await t.test('with only the default role view, a run reports which checks are inconclusive', async t => {
     await kubectl('-n', 'shop', 'create', 'serviceaccount', 'viewer');
     await kubectl('create', 'clusterrolebinding', 'viewer', '--clusterrole=view', '--serviceaccount=shop:viewer');
     const token = await kubectl('-n', 'shop', 'create', 'token', 'viewer');
@@ -158,7 +158,7 @@ async function suite(t: Test, { name, kubeconfig, kubectl: fed, onNode }: KindCl
 
   const setImage = (image: string): Promise<unknown> =>
     kubectl('-n', 'shop', 'set', 'image', 'deployment/web', `web=${image}`);
-  await t.test('a deploy that is judged two seconds after a bad image was set does not pass', async t => {
+  await t.test('a Deployment does not pass two seconds after a bad image was set', async t => {
     await setImage('lab/bxo:2');
     await sleep(2_000);
     const young = await look('--settle', '0s');
@@ -170,7 +170,7 @@ async function suite(t: Test, { name, kubeconfig, kubectl: fed, onNode }: KindCl
     await healthy(t);
   });
 
-  await t.test('a slow but good rollout does not fail: it is waited for', async t => {
+  await t.test('a run waits for a slow but healthy rollout, and does not fail', async t => {
     const slow = { spec: { minReadySeconds: 15, template: { metadata: { annotations: { slow: 'yes' } } } } };
     await kubectl('-n', 'shop', 'patch', 'deployment', 'web', '-p', JSON.stringify(slow));
     const result = await look('--settle', '180s');
@@ -207,7 +207,7 @@ async function suite(t: Test, { name, kubeconfig, kubectl: fed, onNode }: KindCl
     for (const one of fixed) t.match(stdout, new RegExp(`✔ ${one} on v1\\.`), stdout);
   });
 
-  await t.test('scenarios of a plugin run likewise, and one that breaks nothing fails', async t => {
+  await t.test('scenarios of a plugin run too, and a scenario without an effective fault fails', async t => {
     const plugin = join(packageRoot, 'test/e2e/acme/checks');
     const file = join(t.testdir({}), 'matrix.json');
     const add = ['--plugin', plugin, '--json', file, '--add'];
@@ -229,6 +229,6 @@ async function suite(t: Test, { name, kubeconfig, kubectl: fed, onNode }: KindCl
 if (missing.length > 0) needs(t, missing.join(', '));
 // All of it is one test: between two of them, tap ends a file in which it waits for nothing.
 else
-  await t.test('a cluster, broken and repaired', { timeout: 1_700_000 }, t =>
+  await t.test('runs and scenarios work on a real kind cluster', { timeout: 1_700_000 }, t =>
     withKindCluster(`kubefault-test-${randomBytes(3).toString('hex')}`, {}, cluster => suite(t, cluster)),
   );

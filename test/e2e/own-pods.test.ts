@@ -75,7 +75,7 @@ async function suite(t: Test, { kubeconfig, kubectl }: KindCluster): Promise<voi
     return file;
   };
 
-  await t.test('with everything allowed, a healthy cluster passes, and its recording says the same', async t => {
+  await t.test('with everything allowed, a healthy cluster passes, and so does its recording', async t => {
     const everything = 'probe,node-access,node-proxy,metrics,exec,secrets';
     const recording = join(folder, 'all.tar.gz');
     const args = ['--profile', 'all', '--allow', everything, '--probe-image', image];
@@ -133,35 +133,32 @@ async function suite(t: Test, { kubeconfig, kubectl }: KindCluster): Promise<voi
     t.equal(await leftovers(), '');
   });
 
-  await t.test(
-    'a machine that is no container of kind is read by one privileged Pod, and only with consent',
-    async t => {
-      const signal = new AbortController().signal;
-      const read = async (privilegedPods: boolean): Promise<readonly any[]> => {
-        const options = { kubeconfig, timeout: 60_000, userAgent: 'test', signal, probeImage: image, privilegedPods };
-        const source = await openLive(options);
-        try {
-          const { objects } = await source.collect(Node, { keeps: new Set() });
-          const machine = machineOf(objects[0] as Node);
-          const key = { ...machine, providerID: 'aws:///eu-west-1a/i-1' };
-          const answers = await Promise.all(
-            [NodeSettings, NodeCertificates].map(document => source.read({ document, key })),
-          );
-          const jobs = await kubectl(['get', 'jobs', '-n', 'kubefault-node-access', '-o', 'name']).catch(() => '');
-          return [machine?.machineID, jobs.split('\n').filter(Boolean).length, ...answers];
-        } finally {
-          await source.close();
-        }
-      };
-      const [machine, jobs, settings, certificates] = await read(true);
-      t.match([settings, certificates], [{ answer: { json: { machine } } }, { answer: { json: { machine } } }]);
-      t.equal(jobs, 1);
-      t.match(await read(false), [machine, 0, { answer: { status: 403 } }, { gap: { reason: 'not-served' } }]);
-      t.equal(await leftovers(), '');
-    },
-  );
+  await t.test('a Node that is not a kind container is read by one privileged Pod, and only if allowed', async t => {
+    const signal = new AbortController().signal;
+    const read = async (privilegedPods: boolean): Promise<readonly any[]> => {
+      const options = { kubeconfig, timeout: 60_000, userAgent: 'test', signal, probeImage: image, privilegedPods };
+      const source = await openLive(options);
+      try {
+        const { objects } = await source.collect(Node, { keeps: new Set() });
+        const machine = machineOf(objects[0] as Node);
+        const key = { ...machine, providerID: 'aws:///eu-west-1a/i-1' };
+        const answers = await Promise.all(
+          [NodeSettings, NodeCertificates].map(document => source.read({ document, key })),
+        );
+        const jobs = await kubectl(['get', 'jobs', '-n', 'kubefault-node-access', '-o', 'name']).catch(() => '');
+        return [machine?.machineID, jobs.split('\n').filter(Boolean).length, ...answers];
+      } finally {
+        await source.close();
+      }
+    };
+    const [machine, jobs, settings, certificates] = await read(true);
+    t.match([settings, certificates], [{ answer: { json: { machine } } }, { answer: { json: { machine } } }]);
+    t.equal(jobs, 1);
+    t.match(await read(false), [machine, 0, { answer: { status: 403 } }, { gap: { reason: 'not-served' } }]);
+    t.equal(await leftovers(), '');
+  });
 
-  await t.test('after kill -9, the Pods end by themselves', async t => {
+  await t.test('after kill -9, the Pods terminate by themselves', async t => {
     const main = join(packageRoot, 'dist/src/cli/main.js');
     const args = [main, ...judge, '--kubeconfig', kubeconfig, ...network, '--probe-image', image];
     const child = spawn(process.execPath, args, { stdio: 'ignore' });

@@ -188,7 +188,7 @@ async function suite(): Promise<void> {
     t.end();
   });
 
-  await t.test('what a run uses is what it is granted', t => {
+  await t.test('a run uses exactly the permissions that are granted', t => {
     const used = [...new Set(api.audited(exact.user))].filter(one => !one.startsWith('create self'));
     t.same(used.filter(one => !one.startsWith('get /')).toSorted(), installed(requestsOf(rules)));
     t.same(
@@ -202,7 +202,7 @@ async function suite(): Promise<void> {
     t.end();
   });
 
-  await t.test('unless it is allowed, nothing of the kubelets is asked for', async t => {
+  await t.test('kubelets get no requests unless node-proxy is allowed', async t => {
     const { stdout } = await runKubefault(['rbac', '--no-config', '--plugin', readers, '--profile', 'all']);
     t.notMatch(stdout, /proxy|\*|secrets/);
   });
@@ -212,34 +212,37 @@ async function suite(): Promise<void> {
   let telling = 0;
   for (const [i, { apiGroups, resources, verbs }] of rules.entries())
     for (const resource of resources)
-      await t.test(`without ${verbs.join()} ${resource}, something is inconclusive, or as before`, async t => {
-        const [verb = '', group = ''] = [verbs[0], apiGroups[0]];
-        await api.admin('PUT', `${rbac}/clusterroles/exact`, { ...printed, rules: without(rules, i, resource) });
-        await takesEffect(exact, verb, resource, group, undefined, false);
-        const after = await judge(exact);
-        const { accesses, uncertain } = await predict(exact);
-        await api.admin('PUT', `${rbac}/clusterroles/exact`, printed);
-        await takesEffect(exact, verb, resource, group);
+      await t.test(
+        `without ${verbs.join()} ${resource}, a check is inconclusive, or the results are unchanged`,
+        async t => {
+          const [verb = '', group = ''] = [verbs[0], apiGroups[0]];
+          await api.admin('PUT', `${rbac}/clusterroles/exact`, { ...printed, rules: without(rules, i, resource) });
+          await takesEffect(exact, verb, resource, group, undefined, false);
+          const after = await judge(exact);
+          const { accesses, uncertain } = await predict(exact);
+          await api.admin('PUT', `${rbac}/clusterroles/exact`, printed);
+          await takesEffect(exact, verb, resource, group);
 
-        const turned = Object.keys(before).filter(id => after[id] !== before[id]);
-        telling += turned.length > 0 ? 1 : 0;
-        for (const id of turned) t.equal(after[id], 'inconclusive', `${id} was ${before[id]}`);
-        const refused = accesses.filter(({ outcome }) => outcome !== 'allowed');
-        t.match(refused, [{ access: { verb, group, resource }, outcome: 'denied' }], 'doctor names the rule');
-        const named = uncertain.map(({ check }) => check);
-        t.same(
-          turned.filter(id => !named.includes(id)),
-          [],
-          'doctor names every check that turns',
-        );
-      });
+          const turned = Object.keys(before).filter(id => after[id] !== before[id]);
+          telling += turned.length > 0 ? 1 : 0;
+          for (const id of turned) t.equal(after[id], 'inconclusive', `${id} was ${before[id]}`);
+          const refused = accesses.filter(({ outcome }) => outcome !== 'allowed');
+          t.match(refused, [{ access: { verb, group, resource }, outcome: 'denied' }], 'doctor names the rule');
+          const named = uncertain.map(({ check }) => check);
+          t.same(
+            turned.filter(id => !named.includes(id)),
+            [],
+            'doctor names every check that turns',
+          );
+        },
+      );
 
   t.ok(telling >= 30, `${telling} rules decide something on this cluster`);
-  await t.test('with every rule restored, everything is as before', async t => {
+  await t.test('with every rule restored, the results are unchanged', async t => {
     t.same(await judge(exact), before);
   });
 
-  await t.test('doctor with the whole role: everything is allowed, and it only asks', async t => {
+  await t.test('doctor with the complete role reports that everything is allowed, and sends only reviews', async t => {
     const careful = await account('careful');
     await bind(careful, 'ClusterRole', 'exact');
     await rulesTakeEffect(careful, rules);
@@ -255,31 +258,34 @@ async function suite(): Promise<void> {
     ]);
   });
 
-  await t.test('doctor with one rule missing names its checks, and what it prints grants it', async t => {
-    const lacking = await account('lacking');
-    const less = rules.filter(({ apiGroups }) => apiGroups[0] !== 'coordination.k8s.io');
-    await api.admin('POST', `${rbac}/clusterroles`, { metadata: { name: 'lacking' }, rules: less });
-    await bind(lacking, 'ClusterRole', 'lacking');
-    await rulesTakeEffect(lacking, less);
-    const { exit, stdout } = await doctor(lacking, ...everything);
-    t.equal(exit, 3);
-    t.match(stdout, /^COULD NOT TELL/);
-    t.match(
-      stdout,
-      /✗ list leases \(coordination\.k8s\.io\): denied\n {6}can turn inconclusive, and block: .*control-plane\/scheduler-inactive, node\/lease-stale\n/,
-    );
-    t.equal(stdout.match(/✗/g)?.length, 1);
+  await t.test(
+    'doctor with one rule missing names the affected checks, and the printed role grants the rule',
+    async t => {
+      const lacking = await account('lacking');
+      const less = rules.filter(({ apiGroups }) => apiGroups[0] !== 'coordination.k8s.io');
+      await api.admin('POST', `${rbac}/clusterroles`, { metadata: { name: 'lacking' }, rules: less });
+      await bind(lacking, 'ClusterRole', 'lacking');
+      await rulesTakeEffect(lacking, less);
+      const { exit, stdout } = await doctor(lacking, ...everything);
+      t.equal(exit, 3);
+      t.match(stdout, /^COULD NOT TELL/);
+      t.match(
+        stdout,
+        /✗ list leases \(coordination\.k8s\.io\): denied\n {6}can turn inconclusive, and block: .*control-plane\/scheduler-inactive, node\/lease-stale\n/,
+      );
+      t.equal(stdout.match(/✗/g)?.length, 1);
 
-    const { stdout: printed, exit: same } = await doctor(lacking, ...everything, '-o', 'yaml');
-    t.equal(same, 3);
-    const objects = parseAllDocuments(printed).map(document => document.toJS() as any);
-    t.same(requestsOf(objects[0].rules), ['list leases.coordination.k8s.io']);
-    for (const object of objects) await api.admin('POST', `${rbac}/${object.kind.toLowerCase()}s`, object);
-    await takesEffect(lacking, 'list', 'leases', 'coordination.k8s.io');
-    t.equal((await doctor(lacking, ...everything)).exit, 0);
-  });
+      const { stdout: printed, exit: same } = await doctor(lacking, ...everything, '-o', 'yaml');
+      t.equal(same, 3);
+      const objects = parseAllDocuments(printed).map(document => document.toJS() as any);
+      t.same(requestsOf(objects[0].rules), ['list leases.coordination.k8s.io']);
+      for (const object of objects) await api.admin('POST', `${rbac}/${object.kind.toLowerCase()}s`, object);
+      await takesEffect(lacking, 'list', 'leases', 'coordination.k8s.io');
+      t.equal((await doctor(lacking, ...everything)).exit, 0);
+    },
+  );
 
-  await t.test('what does not block at the threshold is named, and is no reason to stop', async t => {
+  await t.test('a missing permission below the threshold is named, and does not block', async t => {
     const shy = await account('shy');
     const less = rules.filter(({ verbs }) => verbs[0] !== 'get');
     await api.admin('POST', `${rbac}/clusterroles`, { metadata: { name: 'shy' }, rules: less });
@@ -298,49 +304,52 @@ async function suite(): Promise<void> {
     t.match([ran, verdicts], [0, said], 'the run says the same');
   });
 
-  await t.test('with -n: a Role in each namespace, and what has none in a ClusterRole', async t => {
-    const local = await account('local');
-    // These checks ask a kubelet only about a loop, a CPU limit or a volume, and the cluster has none of them.
-    const idle = ['dns/coredns-loop-detected', 'storage/volume-nearly-full', 'workload/cpu-throttled'];
-    const args = [...everything, '-n', 'shop,kube-system', ...idle.flatMap(id => ['--skip', id])];
-    const { stdout } = await runKubefault(['rbac', ...args, '--name', 'local']);
-    const printed = parseAllDocuments(stdout).map(document => document.toJS() as any);
-    t.same(
-      printed.map(({ kind, metadata }) => [kind, metadata.namespace]),
-      [
-        ['ClusterRole', undefined],
-        ['Role', 'shop'],
-        ['Role', 'kube-system'],
-      ],
-    );
-    t.match(requestsOf(printed[1].rules).join(), /get pods\/log,.*list configmaps,/);
-    t.notOk(requestsOf(printed[0].rules).some(one => / (pods|events|services)/.test(one)));
-    t.equal((await doctor(local, ...args)).exit, 3, 'nothing is granted yet');
-    for (const { kind, metadata, rules, ...role } of printed) {
-      const { namespace } = metadata;
-      const path = namespace ? `${rbac}/namespaces/${namespace}/roles` : `${rbac}/clusterroles`;
-      await api.admin('POST', path, { ...role, kind, metadata, rules });
-      await bind(local, kind, 'local', namespace);
-      await rulesTakeEffect(local, rules, namespace);
-    }
-    const { exit, stdout: said } = await doctor(local, ...args);
-    t.equal(exit, 0, said);
-    t.match(said, /✓ get pods\/log in shop, kube-system\n/);
-    t.match(said, /A check that has to look beyond shop, kube-system is inconclusive where it does/);
-    const { checks } = await report(['--kubeconfig', local.config, '--settle', '0s', '--grace', '0s', ...args]);
-    t.match(verdictsOf({ checks }), {
-      'local:workload/last-words-lost': 'pass',
-      'control-plane/scheduler-inactive': 'pass',
-      'dns/service-no-endpoints': 'pass',
-      'kube-proxy/config-invalid': 'pass',
-    });
-    // A run tries the list over all namespaces first, and is refused that; the rest is what it was granted.
-    const used = [...new Set(api.audited(local.user))].filter(one => !/^create self|^get \//.test(one));
-    const granted = [...new Set(printed.flatMap(({ rules }) => requestsOf(rules)))].toSorted();
-    t.same(used.toSorted(), installed(granted));
-  });
+  await t.test(
+    'with -n, there is a Role in each namespace, and a ClusterRole for cluster-scoped resources',
+    async t => {
+      const local = await account('local');
+      // These checks ask a kubelet only about a loop, a CPU limit or a volume, and the cluster has none of them.
+      const idle = ['dns/coredns-loop-detected', 'storage/volume-nearly-full', 'workload/cpu-throttled'];
+      const args = [...everything, '-n', 'shop,kube-system', ...idle.flatMap(id => ['--skip', id])];
+      const { stdout } = await runKubefault(['rbac', ...args, '--name', 'local']);
+      const printed = parseAllDocuments(stdout).map(document => document.toJS() as any);
+      t.same(
+        printed.map(({ kind, metadata }) => [kind, metadata.namespace]),
+        [
+          ['ClusterRole', undefined],
+          ['Role', 'shop'],
+          ['Role', 'kube-system'],
+        ],
+      );
+      t.match(requestsOf(printed[1].rules).join(), /get pods\/log,.*list configmaps,/);
+      t.notOk(requestsOf(printed[0].rules).some(one => / (pods|events|services)/.test(one)));
+      t.equal((await doctor(local, ...args)).exit, 3, 'nothing is granted yet');
+      for (const { kind, metadata, rules, ...role } of printed) {
+        const { namespace } = metadata;
+        const path = namespace ? `${rbac}/namespaces/${namespace}/roles` : `${rbac}/clusterroles`;
+        await api.admin('POST', path, { ...role, kind, metadata, rules });
+        await bind(local, kind, 'local', namespace);
+        await rulesTakeEffect(local, rules, namespace);
+      }
+      const { exit, stdout: said } = await doctor(local, ...args);
+      t.equal(exit, 0, said);
+      t.match(said, /✓ get pods\/log in shop, kube-system\n/);
+      t.match(said, /A check that must read outside of shop, kube-system is inconclusive for the affected objects/);
+      const { checks } = await report(['--kubeconfig', local.config, '--settle', '0s', '--grace', '0s', ...args]);
+      t.match(verdictsOf({ checks }), {
+        'local:workload/last-words-lost': 'pass',
+        'control-plane/scheduler-inactive': 'pass',
+        'dns/service-no-endpoints': 'pass',
+        'kube-proxy/config-invalid': 'pass',
+      });
+      // A run tries the list over all namespaces first, and is refused that; the rest is what it was granted.
+      const used = [...new Set(api.audited(local.user))].filter(one => !/^create self|^get \//.test(one));
+      const granted = [...new Set(printed.flatMap(({ rules }) => requestsOf(rules)))].toSorted();
+      t.same(used.toSorted(), installed(granted));
+    },
+  );
 
-  await t.test('the role "view" that every cluster has is not enough, and doctor says for what', async t => {
+  await t.test('the default role "view" is not enough, and doctor names the missing permissions', async t => {
     const viewer = await account('viewer');
     // Without controllers nobody aggregates it: these are the rules that it would have here.
     const { rules: aggregated } = await api.admin('GET', `${rbac}/clusterroles/system:aggregate-to-view`);
@@ -366,7 +375,7 @@ async function suite(): Promise<void> {
     t.equal(ran, 3, 'a run without Nodes ends as foretold, whatever --fail-on says');
   });
 
-  await t.test('a server that does not say who may do what: unknown, and neither allowed nor denied', async t => {
+  await t.test('if the server does not answer access reviews, permissions are unknown', async t => {
     // What lets everybody ask about himself.
     const basic = await api.admin('GET', `${rbac}/clusterrolebindings/system:basic-user`);
     await api.admin('DELETE', `${rbac}/clusterrolebindings/system:basic-user`);
@@ -385,7 +394,7 @@ async function suite(): Promise<void> {
     t.match(found.identity, { unknown: /refused \(403\)/ });
     t.ok(found.rules.every(({ outcome }: any) => outcome === 'unknown'));
     t.same(found.grant, [], 'nobody knows what is missing');
-    t.match(found.warnings[0], /did not answer (\d+) of \1 questions/);
+    t.match(found.warnings[0], /did not answer (\d+) of \1 access reviews/);
     t.ok(found.inconclusive.every(({ outcome }: any) => outcome === 'unknown'));
   });
 }

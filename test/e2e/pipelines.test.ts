@@ -49,7 +49,7 @@ const confined = [
 ];
 
 async function inDocker(t: Test): Promise<void> {
-  await t.test('the image is what npm publishes, under a user who is a number', async t => {
+  await t.test('the image contains the npm package, and runs as a numeric user', async t => {
     const [{ Config }] = JSON.parse(await docker('image', 'inspect', image));
     t.equal(Config.User, '65532:65532');
     t.same(Config.Entrypoint, ['node', '/opt/kubefault/dist/src/cli/main.js']);
@@ -70,7 +70,7 @@ async function inDocker(t: Test): Promise<void> {
     t.match((await ended('run', ...confined, image, 'kind', 'list')).said, /./, 'kind-node-wrapper is loaded');
   });
 
-  await t.test('it judges a recording, and its reports are in the volume', async t => {
+  await t.test('the container examines a recording, and writes its reports to the volume', async t => {
     const shop = join(packageRoot, 'clusters/examples/broken-shop');
     const reports = ['-r', 'json=out.json', '-r', 'junit=/reports/junit.xml'];
     const mount = ['-v', `${shop}:/in:ro`];
@@ -198,7 +198,7 @@ async function inCluster(t: Test, cluster: KindCluster): Promise<void> {
   await kubectl(['apply', '-k', overlay('nightly', 'kubernetes')]);
   await letWrite(cluster, 'kubefault', 'kubefault-reports');
 
-  await t.test('the first night sees all there is, with the rights that were generated', async t => {
+  await t.test('the first nightly run has no gaps with the generated permissions', async t => {
     const { outcome, codes, log } = await tonight('night-1');
     if (!t.same([outcome, codes], ['Complete', { '': 0 }])) t.comment(log);
     await kubectl(['-n', 'kubefault', 'apply', '-f', '-'], pod('reader', ['kubefault-reports']));
@@ -217,26 +217,29 @@ async function inCluster(t: Test, cluster: KindCluster): Promise<void> {
     );
   });
 
-  await t.test('the second night ends with 1, says what is new, and its recording says it again', async t => {
-    await kubectl(['-n', 'shop', 'create', 'service', 'clusterip', 'cart', '--tcp=80:8080']);
-    const { outcome, codes, log } = await tonight('night-2');
-    if (!t.same([outcome, codes], ['Failed', { '': 1 }])) t.comment(log);
-    t.match(log, /New: \d+\n(.*\n)*?.*Service shop\/cart: selector app=cart/);
-    const [, second = ''] = await nights();
-    t.match(
-      await inReports('cat', `/kubefault-reports/${second}/diff.txt`),
-      /^BLOCKED\n(.*\n)*?New: \d+\n.*shop\/cart/,
-    );
-    const script = join(pipelines, 'kubernetes/last-night.sh');
-    const { stdout } = await run('sh', [script, 'diff.txt'], { env: { ...process.env, KUBECONFIG: kubeconfig } });
-    t.match(stdout, /^BLOCKED\n/, 'one command shows a report of the last night');
-    const recording = `/kubefault-reports/${second}/recording.tar.gz`;
-    const again = ['run', '--no-config', '--profile', 'all', '--grace', '0s', '--snapshot', recording];
-    t.equal((await inReports('sh', '-c', `kubefault ${again.join(' ')} > /dev/null 2>&1; echo $?`)).trim(), '1');
-    await kubectl(['-n', 'shop', 'delete', 'service', 'cart']);
-  });
+  await t.test(
+    'the second nightly run exits with 1 and reports new findings, and its recording gives the same result',
+    async t => {
+      await kubectl(['-n', 'shop', 'create', 'service', 'clusterip', 'cart', '--tcp=80:8080']);
+      const { outcome, codes, log } = await tonight('night-2');
+      if (!t.same([outcome, codes], ['Failed', { '': 1 }])) t.comment(log);
+      t.match(log, /New: \d+\n(.*\n)*?.*Service shop\/cart: selector app=cart/);
+      const [, second = ''] = await nights();
+      t.match(
+        await inReports('cat', `/kubefault-reports/${second}/diff.txt`),
+        /^BLOCKED\n(.*\n)*?New: \d+\n.*shop\/cart/,
+      );
+      const script = join(pipelines, 'kubernetes/last-night.sh');
+      const { stdout } = await run('sh', [script, 'diff.txt'], { env: { ...process.env, KUBECONFIG: kubeconfig } });
+      t.match(stdout, /^BLOCKED\n/, 'one command shows a report of the last night');
+      const recording = `/kubefault-reports/${second}/recording.tar.gz`;
+      const again = ['run', '--no-config', '--profile', 'all', '--grace', '0s', '--snapshot', recording];
+      t.equal((await inReports('sh', '-c', `kubefault ${again.join(' ')} > /dev/null 2>&1; echo $?`)).trim(), '1');
+      await kubectl(['-n', 'shop', 'delete', 'service', 'cart']);
+    },
+  );
 
-  await t.test('a fleet: each Pod its part of the clusters, and one report', async t => {
+  await t.test('in a fleet, each Pod examines its share of the clusters, and there is one report', async t => {
     const { clusters } = parse(readFileSync(kubeconfig, 'utf8'));
     const token = (await kubectl(['-n', 'kubefault', 'create', 'token', 'kubefault'])).trim();
     const contexts = ['staging', 'production'];
@@ -267,14 +270,14 @@ async function inCluster(t: Test, cluster: KindCluster): Promise<void> {
     );
   });
 
-  await t.test('the hook of Argo CD judges one namespace', async t => {
+  await t.test('the Argo CD hook examines one namespace', async t => {
     const hook = readFileSync(join(pipelines, 'argo-cd/post-sync-hook.yaml'), 'utf8');
     await kubectl(['apply', '-f', '-'], hook.replace(`kubefault:${version}`, image));
     const { outcome, codes, log } = await ends(cluster, 'shop', 'kubefault-post-sync');
     if (!t.same([outcome, codes], ['Complete', { '': 0 }])) t.comment(log);
   });
 
-  await t.test('the chart does what the manifests do', async t => {
+  await t.test('the chart behaves like the manifests', async t => {
     const helm = await run('helm', ['version']).catch(() => undefined);
     if (!helm) {
       needs(t, 'helm');
@@ -302,7 +305,7 @@ async function inCluster(t: Test, cluster: KindCluster): Promise<void> {
 
 /** All of it is one test: tap tidies up where nothing is left to be waited for. */
 const suite = (): Promise<unknown> =>
-  t.test('pipelines', { timeout: 1_200_000 }, async t => {
+  t.test('the pipelines work on a real cluster', { timeout: 1_200_000 }, async t => {
     try {
       await buildImage();
       await inDocker(t);

@@ -51,7 +51,7 @@ async function suite(): Promise<void> {
   const address = await startPrometheus(api);
   const look = ['etcd/slow-disk', '--kubeconfig', api.kubeconfig('reader'), '--allow', 'metrics', '--prometheus'];
 
-  t.test('a Prometheus that can be named has the metrics of the API server', async t => {
+  t.test('--prometheus provides the metrics of the API server', async t => {
     const options = { 'etcd/slow-disk': { options: { maxSeconds: 0 } } };
     const config = join(t.testdir({ 'kubefault.json': JSON.stringify({ checks: options }) }), 'kubefault.json');
     const { stdout } = await runKubefault([
@@ -77,7 +77,7 @@ async function suite(): Promise<void> {
       [
         {
           detail: `reading metrics: Prometheus at ${host} has the metrics of several clusters`,
-          remedy: /^name the cluster in the address: --prometheus 'http:.*\?cluster=(prod|staging)'$/,
+          remedy: /^name the cluster in the URL: --prometheus 'http:.*\?cluster=(prod|staging)'$/,
         },
       ],
       'if several clusters send their metrics there',
@@ -100,9 +100,9 @@ async function suite(): Promise<void> {
     );
   });
 
-  t.test('an address has to be a URL', async t => {
+  t.test('--prometheus must be a URL', async t => {
     const { exit, stderr } = await runKubefault(['run', '--prometheus', 'prometheus:9090']);
-    t.match({ exit, stderr }, { exit: 2, stderr: /It takes a URL of http or https/ });
+    t.match({ exit, stderr }, { exit: 2, stderr: /Expected an http or https URL/ });
   });
 }
 

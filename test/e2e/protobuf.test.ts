@@ -64,7 +64,7 @@ async function suite(): Promise<void> {
       for (const resource of resources) await isSame(t, resource);
     });
   }
-  await t.test(`the same for random objects of every kind (seed ${seed})`, async t => {
+  await t.test(`a check sees the same random objects of every kind in protobuf and in JSON (seed ${seed})`, async t => {
     const next = random(seed);
     const objects = resources.flatMap(resource =>
       Array.from({ length: 20 }, (_, i) => randomObject(resource, `${resource.plural}-${i}`, next)),

@@ -56,14 +56,14 @@ async function suite(): Promise<void> {
       t.equal(recorded.target.kubernetesVersion, live.target.kubernetesVersion);
     });
 
-    await t.test(`${shell.name}: a refused list is a gap with the words of the server`, async t => {
+    await t.test(`${shell.name}: a forbidden list is a gap with the message of the server`, async t => {
       const recording = await record(t.testdir({}), 'nobody', 'service/*');
       const { exit, checks } = await report(['--snapshot', recording, 'service/*']);
       t.equal(exit, 3);
       t.match(JSON.stringify(checks), /kubectl got no list of services in v1: services is forbidden/);
     });
 
-    await t.test(`${shell.name}: a recording that was cut off is refused`, async t => {
+    await t.test(`${shell.name}: a truncated recording is refused`, async t => {
       const recording = await record(t.testdir({}), 'admin', 'node/*');
       const refusal = async (): Promise<string> => {
         const { exit, stderr } = await runKubefault(['run', '--no-config', '--snapshot', recording]);
@@ -77,7 +77,7 @@ async function suite(): Promise<void> {
       writeFileSync(version, answer);
       const journal = join(recording, 'kubefault-commands.tsv');
       writeFileSync(journal, readFileSync(journal, 'utf8').replace(/ended.*\n$/, ''));
-      t.match(await refusal(), /the script was cut off before its end: run it again, into a new folder/);
+      t.match(await refusal(), /the script did not finish: run it again, into a new folder/);
     });
   }
 }

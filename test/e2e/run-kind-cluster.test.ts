@@ -69,7 +69,7 @@ async function nothingMore(t: any, before: readonly string[]): Promise<void> {
 }
 
 async function suite(): Promise<void> {
-  await t.test('a cluster is made, judged and deleted', async t => {
+  await t.test('a cluster is created, examined and deleted', async t => {
     const before = await leftovers();
     const { exit, stdout, stderr } = await runKubefault([...judge, '--settle', '5m', '-o', 'json']);
     const { verdicts, target, reasons, checks } = JSON.parse(stdout || '{}');
@@ -99,19 +99,19 @@ async function suite(): Promise<void> {
       await nothingMore(t, before);
     });
 
-  await t.test('killed while its nodes start: the next start deletes what is left', async t => {
+  await t.test('after a kill while the nodes start, the next run deletes the leftovers', async t => {
     const before = await leftovers();
     const { exit, said } = await meddled(/Starting control-plane/, child => child.kill('SIGKILL'));
     t.equal(exit, null);
     t.not((await leftovers()).filter(line => !before.includes(line)).length, 0, 'the kill left something');
     const next = await runKubefault(['run', '--no-config', '--kind-cluster', 'no-such-cluster']);
     t.equal(next.exit, 2);
-    t.match(next.stderr, /deleted kubefault-\S+, which a run had left behind/, said);
+    t.match(next.stderr, /deleted kubefault-\S+, which an earlier run left behind/, said);
     await nothingMore(t, before);
   });
 
   await t.test(
-    'Docker goes during the run: the verdict stands, what is left is named, and the next start deletes it',
+    'if Docker stops during the run, the verdict stands, and the next run deletes the reported leftovers',
     async t => {
       const before = await leftovers();
       const docker = await dockerThatGoes();
@@ -120,9 +120,9 @@ async function suite(): Promise<void> {
         env: { DOCKER_HOST: docker.address },
       });
       t.equal(exit, 0, said);
-      t.match(said, /kubefault: cluster kubefault-\S+ is not deleted: .*\n.*kind delete cluster --name kubefault-/);
+      t.match(said, /kubefault: cluster kubefault-\S+ was not deleted: .*\n.*kind delete cluster --name kubefault-/);
       const next = await runKubefault(['run', '--no-config', '--kind-cluster', 'no-such-cluster']);
-      t.match(next.stderr, /deleted kubefault-\S+, which a run had left behind/);
+      t.match(next.stderr, /deleted kubefault-\S+, which an earlier run left behind/);
       await nothingMore(t, before);
     },
   );

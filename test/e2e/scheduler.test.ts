@@ -66,7 +66,7 @@ async function suite(): Promise<void> {
   t.teardown(api.stop);
   api.component('kube-scheduler', ['--leader-elect=false', '--secure-port=0']);
   for (const [name, { labels = {}, taints = [] }] of Object.entries(nodes))
-    await t.test(`the scheduler and we agree on a Node that is ${name}`, async t => {
+    await t.test(`the scheduler and kubefault agree on a Node that is ${name}`, async t => {
       await api.admin('POST', '/api/v1/nodes', { metadata: { name, labels } });
       await api.admin('PATCH', `/api/v1/nodes/${name}/status`, {
         status: {

@@ -16,7 +16,7 @@ t.test('a timestamp in the future is of age 0', async t => {
   t.equal(isOlder(then, -1, at('2026-01-01T11:00:00Z')), true);
 });
 
-t.test('an unknown now, or no timestamp, decides nothing', async t => {
+t.test('an age is undecided without a current time or a timestamp', async t => {
   t.equal(isOlder(then, 60_000, anytime), undefined);
   t.equal(isOlder('yesterday', 60_000, at(then)), undefined);
 });

@@ -36,13 +36,13 @@ const table = new Table(collected);
 const names = (list: readonly { metadata: { namespace?: string | undefined; name: string } }[]): string[] =>
   list.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`);
 
-t.test('objects come in one order, whatever order they were seen in', async t => {
+t.test('objects are sorted, whatever order they were read in', async t => {
   const reversed = new Table({ ...collected, objects: collected.objects.toReversed() });
   t.same(names(table.list()), ['other/a', 'shop/a', 'shop/b', 'shop/c']);
   t.same(names(reversed.list()), names(table.list()));
 });
 
-t.test('every filter narrows, and filters narrow together', async t => {
+t.test('every filter narrows the result, and filters combine', async t => {
   const label = (matchLabels: Record<string, string>) => ({ labels: { matchLabels } });
   t.same(names(table.list({ namespace: 'shop' })), ['shop/a', 'shop/b', 'shop/c']);
   t.same(names(table.list({ namespace: 'none' })), []);
@@ -63,7 +63,7 @@ t.test('every filter narrows, and filters narrow together', async t => {
   t.same(names(table.list({ labels: expression })), ['shop/a']);
 });
 
-t.test('get finds by name, and undefined means that there is none', async t => {
+t.test('get finds an object by name, and returns undefined if it does not exist', async t => {
   t.equal(table.get({ namespace: 'shop', name: 'a' })?.metadata.name, 'a');
   t.equal(table.get({ namespace: 'shop', name: 'z' }), undefined);
   const nodes = new Table(
@@ -73,7 +73,7 @@ t.test('get finds by name, and undefined means that there is none', async t => {
   t.equal(nodes.get({ name: 'n1', namespace: 'ignored' })?.metadata.name, 'n1');
 });
 
-t.test('a gap is touched by every question whose answer it may change, and by no other', async t => {
+t.test('a query touches a gap only if the gap may change its result', async t => {
   const gap = { of: 'v1/Pod', reason: 'forbidden', detail: 'refused' } as const;
   const partly = new Table({ ...collected, gap, seen: new Set(['shop']) });
   for (const question of [
@@ -94,9 +94,9 @@ t.test('lists cannot be changed', async t => {
   t.throws(() => (table.list() as unknown[]).sort(), TypeError);
 });
 
-t.test('a list that has an object twice may lack another one', async t => {
+t.test('a list with a duplicate object is a gap', async t => {
   const twice = new Table(collectFixture([...objects, pod('shop', 'a')], Pod, new Set()));
-  t.match(twice.gap, { of: 'v1/Pod', reason: 'malformed', detail: 'the list of pods has 1 objects more than once' });
+  t.match(twice.gap, { of: 'v1/Pod', reason: 'malformed', detail: 'the list of pods has 1 duplicate objects' });
   t.throws(() => twice.list(), GapError);
   t.equal(twice.get({ namespace: 'shop', name: 'a' })?.metadata.name, 'a', 'what is there was seen');
 });

@@ -14,7 +14,7 @@ const items = Array.from({ length: 50 }, (_, i) => ({ name: `é${i}`, text: `"],
 const list = { kind: 'List', metadata: { items: [1] }, items, after: [2] };
 const sizes = [1, 7, 1_000, 1_000_000];
 
-t.test('whatever the pieces are, the documents are the same', t => {
+t.test('the documents are the same for any chunk size', t => {
   const forms = {
     pretty: JSON.stringify(list, undefined, 4),
     minified: JSON.stringify(list),
@@ -34,7 +34,7 @@ t.test('whatever the pieces are, the documents are the same', t => {
   t.end();
 });
 
-t.test('all of the text is seen, and no string in two parts', t => {
+t.test('the observer sees all of the text, and no string is split', t => {
   for (const size of sizes) {
     const seen: string[] = [];
     read(JSON.stringify(list), size, text => seen.push(text.toString()));
@@ -43,7 +43,7 @@ t.test('all of the text is seen, and no string in two parts', t => {
   t.end();
 });
 
-t.test('a List that is broken or cut off is refused with its line', t => {
+t.test('a malformed or truncated List is refused with its line', t => {
   const lines = ['{', '"items": [', '{"a": 1},', '{"a": 2},', '{"a": 3}', ']}'];
   const without = (line: number, text: string): string => lines.with(line, text).join('\n');
   for (const size of sizes) {
@@ -55,7 +55,7 @@ t.test('a List that is broken or cut off is refused with its line', t => {
   t.end();
 });
 
-t.test('Lists in a row, and what follows them', t => {
+t.test('consecutive Lists and the documents after them are read', t => {
   const row = [list, { kind: 'Pod', text: 'x'.repeat(100_000) }, { items: [] }, list, { a: 1 }];
   const log = ['START', 'END'].map(sign => `==== ${sign} logs for container c of pod shop/a ====\n`);
   for (const between of ['', '\n']) {

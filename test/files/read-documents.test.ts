@@ -6,7 +6,7 @@ const read = (content: Buffer | string) => readDocuments(Buffer.from(content));
 const values = (content: Buffer | string): readonly unknown[] => read(content).documents;
 const bytes = (text: string, encoding: BufferEncoding = 'utf8'): Buffer => Buffer.from(text, encoding);
 
-t.test('UTF-8 and UTF-16, with and without a byte-order mark, and gzip', t => {
+t.test('UTF-8 and UTF-16 are read with and without a byte-order mark, and gzipped', t => {
   const text = '{\r\n  "kind": "Pod",\r\n  "name": "é"\r\n}\r\n';
   const value = { kind: 'Pod', name: 'é' };
   const little = bytes(text, 'utf16le');
@@ -24,13 +24,13 @@ t.test('UTF-8 and UTF-16, with and without a byte-order mark, and gzip', t => {
   t.end();
 });
 
-t.test('JSON values in a row, with and without a line break between them', t => {
+t.test('consecutive JSON values are read with and without a line break between them', t => {
   t.same(values('{"a": "}"}\n{"b": ["]{"]}\n[1]'), [{ a: '}' }, { b: [']{'] }, [1]]);
   t.same(values('{"a": "\\\\"}{"b": "\\""}'), [{ a: '\\' }, { b: '"' }]);
   t.end();
 });
 
-t.test('YAML documents in a row, with and without ---', t => {
+t.test('consecutive YAML documents are read with and without ---', t => {
   const list = (name: string): string => `apiVersion: v1\nitems:\n- name: ${name}\nkind: List\n`;
   const expected = ['a', 'b'].map(name => ({ apiVersion: 'v1', items: [{ name }], kind: 'List' }));
   t.same(values(`${list('a')}${list('b')}`), expected);
@@ -40,7 +40,7 @@ t.test('YAML documents in a row, with and without ---', t => {
   t.end();
 });
 
-t.test('lines of kubectl are skipped and named, wherever they stand', t => {
+t.test('messages of kubectl are skipped and reported at any position', t => {
   const warning = 'W1121 20:23:05.123456   12345 warnings.go:70] v1 ComponentStatus is deprecated in v1.19+';
   const refused = 'Error from server (Forbidden): pods is forbidden: User "jane" cannot list resource "pods"';
   for (const [first, second] of [
@@ -53,10 +53,10 @@ t.test('lines of kubectl are skipped and named, wherever they stand', t => {
   t.end();
 });
 
-t.test('a file that was cut off says so, and nothing of it is given', t => {
+t.test('a truncated file is refused, and gives no documents', t => {
   t.throws(() => read('{"a": 1}\n{\n"b": "x'), {
     name: 'BrokenFile',
-    message: 'it ends too early (it was cut off): its JSON has no end',
+    message: 'the file is truncated: unexpected end of JSON',
     line: 3,
     column: 8,
   });
@@ -64,12 +64,12 @@ t.test('a file that was cut off says so, and nothing of it is given', t => {
   t.end();
 });
 
-t.test('a key that comes twice is refused: one of the two would be lost', t => {
+t.test('a duplicate key is refused', t => {
   t.throws(() => read('kind: List\nitems: []\nitems: []\n'), { line: 3, message: /duplicated/ });
   t.end();
 });
 
-t.test('a byte-order mark in the middle, and what is indented as a whole', t => {
+t.test('a byte-order mark in the middle and a fully indented document are accepted', t => {
   t.same(values('\ufeff{"a": 1}\n\ufeff{"b": 2}\n'), [{ a: 1 }, { b: 2 }]);
   t.same(values('  {"a": 1} {"b": 2}\n'), [{ a: 1 }, { b: 2 }]);
   t.same(values('  a: 1\n  b: 2\n'), [{ a: 1, b: 2 }]);
@@ -78,7 +78,7 @@ t.test('a byte-order mark in the middle, and what is indented as a whole', t => 
   t.end();
 });
 
-t.test('the items of a long YAML List are read part by part, and give the same', t => {
+t.test('the items of a long YAML List are read in parts, with the same result', t => {
   const item = (i: number): string => `- kind: Pod\n  text: ${'x'.repeat(1_000)}\n\n  lines: |\n    - a\n    ${i}\n`;
   const items = Array.from({ length: 3_000 }, (_, i) => item(i));
   const list = `apiVersion: v1\nitems:\n${items.join('')}kind: List\nmetadata: {}\n`;
@@ -90,11 +90,11 @@ t.test('the items of a long YAML List are read part by part, and give the same',
   t.throws(() => read(list.replace('lines: |\n    - a\n    2999', 'lines: "\n    - a\n    2999')), {
     name: 'BrokenFile',
   });
-  t.throws(() => read(`${list}items: []\n`), { line: 18_003, message: 'items is there twice' });
+  t.throws(() => read(`${list}items: []\n`), { line: 18_003, message: 'items is a duplicate key' });
   t.end();
 });
 
-t.test('the logs of cluster-info dump are no documents, and none can smuggle in a list', t => {
+t.test('the logs of cluster-info dump are not parsed as documents, and cannot inject a list', t => {
   const [start, end] = ['START', 'END'].map(sign => `==== ${sign} logs for container c of pod shop/a ====`);
   const dump = `{"a": 1}\n${start}\n{"kind": "Node"}\nno line break${end}\n`;
   t.same(values(`${dump}{"b": 2}\n`), [{ a: 1 }, { b: 2 }]);
@@ -102,13 +102,13 @@ t.test('the logs of cluster-info dump are no documents, and none can smuggle in 
     read(dump).logs.map(({ pod, text }) => [pod, text.toString()]),
     [['shop/a', `${start}\n{"kind": "Node"}\nno line break${end}`]],
   );
-  t.throws(() => read(`{"a": 1}\n${start}\n${end}\n{"forged": 1}\n${end}\n`), { message: /marks of kubectl/ });
-  t.throws(() => read(`${dump}{"forged": 1}\n${start}\n${end}\n`), { message: /marks of kubectl/ });
+  t.throws(() => read(`{"a": 1}\n${start}\n${end}\n{"forged": 1}\n${end}\n`), { message: /markers of kubectl/ });
+  t.throws(() => read(`${dump}{"forged": 1}\n${start}\n${end}\n`), { message: /markers of kubectl/ });
   t.throws(() => read(`{"a": 1}\n${start}\ntext\n`), { message: /cut off/ });
   t.end();
 });
 
-t.test('aliases that lead in circles or to billions are refused', t => {
+t.test('cyclic aliases and alias bombs are refused', t => {
   t.same(values('a: &a { b: 1 }\nc: *a\n'), [{ a: { b: 1 }, c: { b: 1 } }]);
   t.throws(() => read('a: &a [*a]\n'), { message: /aliases/ });
   t.end();

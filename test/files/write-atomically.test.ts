@@ -100,6 +100,6 @@ t.test('content is appended to an open file descriptor', { skip: !existsSync('/p
   t.end();
 });
 
-t.test('/dev/null is a device and no file', async t => {
+t.test('/dev/null is treated as a device, and not replaced', async t => {
   t.same(await destinationOf('/dev/null'), { type: 'device', path: '/dev/null' });
 });

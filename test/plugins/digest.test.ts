@@ -1,7 +1,7 @@
 import t from 'tap';
 import { digest } from '../../src/plugins/digest.ts';
 
-t.test('the digest is that of the code: names and contents count, fixtures do not', async t => {
+t.test('the digest covers the names and contents of code files, and not fixtures', async t => {
   const of = (files: Parameters<typeof t.testdir>[0]): Promise<string> => digest(t.testdir(files));
   const before = await of({
     service: { a: { 'check.ts': 'one', 'README.md': 'page', fixtures: { 'pass-a.yaml': 'x' } } },
@@ -13,7 +13,7 @@ t.test('the digest is that of the code: names and contents count, fixtures do no
   t.not(await of({ service: { a: { 'check.ts': 'one', 'part.ts': '' } } }), before, 'another file');
 });
 
-t.test('the digest of an installed package is that of its own code, not of the packages below it', async t => {
+t.test('the digest of an installed package excludes its dependencies', async t => {
   const code = (): { 'check.js': string } => ({ 'check.js': 'one' });
   const folder = t.testdir({
     empty: {},

@@ -85,7 +85,7 @@ async function judge(plugin: Plugin, objects: readonly RawObject[]): Promise<rea
   return results;
 }
 
-t.test('a folder of TypeScript checks is a plugin: its ids are its paths, after the prefix local', async t => {
+t.test('a folder of TypeScript checks is a plugin, with its paths as ids after the prefix local', async t => {
   const path = t.testdir({
     'package.json': '{ "version": "1.2.3" }',
     checks: {
@@ -109,7 +109,7 @@ t.test('a folder of TypeScript checks is a plugin: its ids are its paths, after 
   t.same(idsOf(await loadPlugin('.', join(path, 'checks'))), idsOf(loaded));
 });
 
-t.test('an in-house check reads a custom resource of its own, and is judged like any other', async t => {
+t.test('a custom check reads its own custom resource, and runs like a built-in check', async t => {
   const path = t.testdir({ checks: { tls: { 'certificate-not-ready': { 'check.ts': expiring } } } });
   const loaded = await loadPlugin('./checks', path);
   const certificate = (name: string, status: string): RawObject => ({
@@ -173,7 +173,7 @@ t.test('a package is looked up from the folder of the configuration upwards', as
   t.same(idsOf(await loadPlugin('@acme/checks', path)), ['acme:storage/x'], 'a scope is no folder');
 });
 
-t.test('what is not there is refused by name', async t => {
+t.test('a missing plugin is refused by name', async t => {
   const path = t.testdir({ empty: {}, 'file.ts': '', full: { 'check.ts': tiny() } });
   t.match(await refusal('kubefault-plugin-nowhere', path), {
     code: 'ERR_PLUGIN_LOAD',
@@ -190,9 +190,9 @@ t.test('what is not there is refused by name', async t => {
   });
   t.match(await refusal('./empty', path), {
     code: 'ERR_PLUGIN_LOAD',
-    message: new RegExp(`${path}/empty holds no <layer>/<name>/check\\.ts`),
+    message: new RegExp(`${path}/empty contains no <layer>/<name>/check\\.ts`),
   });
-  t.match(await refusal('./full', path), { message: /full holds no <layer>/ }, 'a check lies in a layer');
+  t.match(await refusal('./full', path), { message: /full contains no <layer>/ }, 'a check lies in a layer');
   t.match(await refusal('./file.ts', path), { code: 'ERR_PLUGIN_LOAD', message: /file\.ts/ });
 });
 
@@ -233,12 +233,14 @@ t.test('a module without a check is refused by its file', async t => {
     const path = t.testdir({ [`checks-${i}`]: { a: { b: { 'check.ts': text } } } });
     t.match(await refusal(`./checks-${i}`, path), {
       code: 'ERR_PLUGIN_LOAD',
-      message: new RegExp(`the default export of ${path}/checks-${i}/a/b/check\\.ts is no check: expected defineCheck`),
+      message: new RegExp(
+        `the default export of ${path}/checks-${i}/a/b/check\\.ts is not a check: expected defineCheck`,
+      ),
     });
   }
 });
 
-t.test('a package that is no plugin is refused by its name', async t => {
+t.test('a package that is not a plugin is refused by its name', async t => {
   const says = async (i: number, text: string, manifest: object = {}): Promise<KubefaultError> => {
     const name = `kubefault-plugin-${i}`;
     const path = t.testdir({
@@ -253,16 +255,16 @@ t.test('a package that is no plugin is refused by its name', async t => {
   };
   t.match(await says(1, 'export const plugin = {};'), {
     code: 'ERR_PLUGIN_LOAD',
-    message: /plugin kubefault-plugin-1 .*is no plugin: expected definePlugin/,
+    message: /plugin kubefault-plugin-1 .*is not a plugin: expected definePlugin/,
   });
-  t.match(await says(2, 'export default { name: "acme" };'), { message: /is no plugin/ });
+  t.match(await says(2, 'export default { name: "acme" };'), { message: /is not a plugin/ });
   t.match(await says(3, 'throw new Error("not today");'), {
     message: /^plugin kubefault-plugin-3 cannot be loaded: not today$/,
   });
   t.match(await says(4, '', { exports: './gone.js' }), { code: 'ERR_PLUGIN_LOAD', message: /kubefault-plugin-4/ });
 });
 
-t.test('a plugin of another generation is refused, whatever it holds', async t => {
+t.test('a plugin for another SDK generation is refused', async t => {
   const path = packaged(t, { 'index.js': plugin({ ...acme, sdk: 2 }) });
   const loaded = await loadPlugin('kubefault-plugin-acme', path);
   t.throws(() => register([loaded]), {
@@ -272,7 +274,7 @@ t.test('a plugin of another generation is refused, whatever it holds', async t =
   });
 });
 
-t.test('two checks of one id are refused, with both plugins', async t => {
+t.test('two checks with the same id are refused, and both plugins are named', async t => {
   const path = t.testdir({ one: { a: { b: { 'check.mjs': tiny() } } }, two: { a: { b: { 'check.mjs': tiny() } } } });
   const loaded = [await loadPlugin('./one', path), await loadPlugin('./two', path)];
   t.throws(() => register(loaded), { code: 'ERR_PLUGIN_DUPLICATE', message: /check local:a\/b is defined by both/ });

@@ -14,7 +14,7 @@ const mixed = `${small}${small.toUpperCase()}0123456789`;
 /** Stands for a credential that says nothing of itself. */
 const x = `${dice.text(5, mixed)}9${dice.text(4, mixed)}`;
 
-t.test('the value beside the name of a credential goes, the rest stays', async t => {
+t.test('only the value after the name of a credential is redacted', async t => {
   const cases: readonly (readonly [text: string, left: string])[] = [
     ['password=X user=bob', 'password=<redacted> user=bob'],
     ['PGPASSWORD=X psql -h db', 'PGPASSWORD=<redacted> psql -h db'],
@@ -75,7 +75,7 @@ t.test('the value beside the name of a credential goes, the rest stays', async t
   for (const [text, left] of cases) t.equal(redact(text.replaceAll('X', x)), left);
 });
 
-t.test('what is plainly no credential stays', async t => {
+t.test('values that are clearly not credentials stay', async t => {
   for (const text of [
     'secret "db-password" not found',
     'failed to fetch token: Forbidden',
@@ -130,7 +130,7 @@ t.test('at least 98% of the words of ordinary logs and events stay', async t => 
   t.equal(redact(corpus), lines.map(redact).join('\n').concat('\n'), 'a line is judged alike in a whole log');
 });
 
-t.test('no planted credential stays in a log, and no line of one is lost', async t => {
+t.test('no planted credential stays in a log, and no line is lost', async t => {
   t.ok(countOfShapes >= 25);
   let count = 0;
   const missed = [];
@@ -152,7 +152,7 @@ t.test('no planted credential stays in a log, and no line of one is lost', async
   t.same(missed, []);
 });
 
-t.test('of a private key the first and the last line stay, and as many lines as it had', async t => {
+t.test('a private key keeps its first line, its last line and its number of lines', async t => {
   const key = (label: string, ...lines: string[]): string =>
     [
       `-----BEGIN ${label}PRIVATE`,
@@ -175,7 +175,7 @@ t.test('of a private key the first and the last line stay, and as many lines as 
   t.notOk(redact(cut.replaceAll('\n', '\\n')).includes(body), 'without an end, on one line');
 });
 
-t.test('what is redacted is not redacted again, whatever it is made of', async t => {
+t.test('redacting a redacted text changes nothing', async t => {
   const parts = [
     ...'password|token|secret|--password|api_key|API_KEY|Authorization|cookie|login a |curl -u a:|Forbidden|not found'.split(
       '|',
@@ -197,7 +197,7 @@ t.test('what is redacted is not redacted again, whatever it is made of', async t
   }
 });
 
-t.test('ten megabytes of anything come back', async t => {
+t.test('redaction finishes on ten megabytes of any text', async t => {
   const size = 10 * 1024 * 1024;
   for (const unit of [
     'a',
@@ -215,7 +215,7 @@ t.test('ten megabytes of anything come back', async t => {
   }
 });
 
-t.test('a flag may stand alone, and what follows it is its value', async t => {
+t.test('the argument after a credential flag is redacted as its value', async t => {
   const cases: readonly (readonly [args: readonly unknown[], left: readonly unknown[]])[] = [
     [
       ['--password', x, '--port', '1'],
@@ -267,7 +267,7 @@ t.test('a flag may stand alone, and what follows it is its value', async t => {
     t.same(redactArguments(args), args);
 });
 
-t.test('a name is judged in any spelling', async t => {
+t.test('a credential name is recognized in any spelling', async t => {
   for (const [naming, names] of [
     [
       'password',

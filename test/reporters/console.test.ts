@@ -8,7 +8,7 @@ import { everyVerdict, finding, onlyNew, outOfReach, result, stream, text } from
 
 const plain = await text(console(stream(), { color: false }));
 
-t.test('the verdict comes first, then findings, what was not seen, what was not run', async t => {
+t.test('the verdict comes first, then findings, gaps, and checks that did not run', async t => {
   const order = ['BLOCKED', '18 findings, 8 causes', 'What could not be seen', 'Not run', '13 of 14 checks ran'];
   const places = order.map(part => plain.indexOf(part));
   t.ok(
@@ -21,12 +21,12 @@ t.test('the verdict comes first, then findings, what was not seen, what was not 
   );
 });
 
-t.test('a gap comes with what to grant, and the checks that needed it', async t => {
+t.test('a gap is shown with the permission to grant and the affected checks', async t => {
   t.match(plain, /listing nodes: refused \(403\) to me\n {6}grant the verb list on nodes/);
   t.match(plain, /\? service\/fails-and-is-blind is fail: needs v1\/Node/);
 });
 
-t.test('what keeps many checks from deciding is said once', async t => {
+t.test('a gap that affects many checks is shown once', async t => {
   const lines = (await text(console(stream(outOfReach), { color: false }))).split('\n');
   const from = lines.indexOf('What could not be seen');
   t.same(lines.slice(from + 1, lines.indexOf('', from)), [
@@ -36,14 +36,14 @@ t.test('what keeps many checks from deciding is said once', async t => {
   ]);
 });
 
-t.test('no line is longer than the terminal, and the trees stay whole', async t => {
+t.test('no line is wider than the terminal, and the trees stay intact', async t => {
   const narrow = await text(console(stream(), { color: true, width: 70 }));
   for (const line of narrow.split('\n')) t.ok(stringWidth(line) <= 70, line);
   const words = (report: string): string => report.replace(/\u001b\[\d+m/g, '').replace(/[\s│]+/g, ' ');
   t.equal(words(narrow), words(plain), 'and no word is lost');
 });
 
-t.test('what blocks for want of evidence comes before what does not', async t => {
+t.test('blocking gaps come before gaps that do not block', async t => {
   const [, unseen = ''] = plain.split('What could not be seen');
   const marks = [...unseen.matchAll(/^ {2}([?·]) /gm)].map(([, mark]) => mark).join('');
   t.match(marks, /^\?+·+$/);
@@ -53,7 +53,7 @@ t.test('several objects behind one finding are counted', async t => {
   t.match(plain, /several \(12 objects: a, b, \.\.\.\)/);
 });
 
-t.test('what is waived is marked with its end, its owner and its reason', async t => {
+t.test('a waived finding shows its expiry, owner and reason', async t => {
   t.match(
     plain,
     /· high {5}Service shop\/cart: is accepted\n.*config\/waived@1 · known · waived until 2027-01-31 by team-shop: moves/,
@@ -82,7 +82,7 @@ t.test('with a baseline, only what is new is marked as blocking', async t => {
   t.match(compared, /· config\/known-blindness is inconclusive/);
 });
 
-t.test('a finding of a check that broke is marked for itself', async t => {
+t.test('a finding of a check that crashed is marked separately', async t => {
   const [start, end] = [onlyNew[0], onlyNew.at(-1)];
   const broken = onlyNew.find(event => event.type === 'check' && event.result.check.id === 'node/throws');
   const mild = onlyNew.find(
@@ -93,7 +93,7 @@ t.test('a finding of a check that broke is marked for itself', async t => {
   t.match(await text(console(stream([start, both, end]), { color: false })), /· low {6}Service shop\/cart: is untidy/);
 });
 
-t.test('no string of the cluster reaches the terminal as a command', async t => {
+t.test('control sequences from the cluster do not reach the terminal', async t => {
   t.notMatch(plain, /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069\u2028]/);
   for (const line of plain.split('\n')) t.notMatch(line, /^\s*(::|##\[|##vso\[)/);
 });
@@ -104,7 +104,7 @@ t.test('without colours there are no escape sequences, with them the text is the
   t.equal(coloured.replace(/\u001b\[\d+m/g, ''), plain);
 });
 
-t.test('what a finding explains hangs below it: folded where it is the same, with what was not looked at', async t => {
+t.test('effects are shown below their cause, with equal effects folded and unexamined checks named', async t => {
   const lines = plain.split('\n');
   const root = lines.findIndex(line => line.includes('several (12 objects'));
   t.match(lines.slice(root, root + 4), [
@@ -116,14 +116,14 @@ t.test('what a finding explains hangs below it: folded where it is the same, wit
   t.equal(plain.split('is young').length, 2, 'each finding is told once');
 });
 
-t.test('a finding in no tree is told all the same', async t => {
+t.test('a finding outside of any tree is still shown', async t => {
   const events = onlyNew.map(event => (event.type === 'end' ? { ...event, causes: [] } : event));
   const without = await text(console(stream(events), { color: false }));
   t.match(without, /^18 findings$/m);
   t.match(without, /Service shop\/cart: is young\n/);
 });
 
-t.test('without the time of the cluster, nothing is said of age', async t => {
+t.test('without the time of the cluster, no age is shown', async t => {
   const events = onlyNew.map(event => {
     if (event.type !== 'end') return event;
     const { asOf: _, ...end } = event;
@@ -141,7 +141,7 @@ const runWith = (findings: readonly Finding[], causes: readonly Cause[] = []): r
 const print = (events: readonly RunEvent[], verbose = false): Promise<string> =>
   text(console(stream(events), { color: false, verbose }));
 
-t.test('the repair stands below a cause', async t => {
+t.test('the repair is shown below a cause', async t => {
   const repair = 'kubectl uncordon a';
   t.match(
     await print(runWith([finding('is cordoned', { repair })])),
@@ -165,7 +165,7 @@ t.test('more than three equal causes are one entry, and -v lists them all', asyn
   t.equal((await print(runWith(equal.slice(0, 3)))).split('fix:').length, 4, 'a few causes are listed each');
 });
 
-t.test('two causes of one finding stand together, and are as bad as what they explain', async t => {
+t.test('two causes of one finding are shown together, with the severity of that finding', async t => {
   const [a, b] = ['a', 'b'].map(name =>
     finding(`cordoned ${name}`, { severity: 'medium', on: { kind: 'Node', name } }),
   );

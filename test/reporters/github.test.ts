@@ -6,7 +6,7 @@ import { everyVerdict, nothing, onlyNew, outOfReach, stream, text } from './ever
 const print = async (events: readonly RunEvent[] = everyVerdict): Promise<readonly string[]> =>
   (await text(github(stream(events), { color: false }))).trimEnd().split('\n');
 
-t.test('no more of one level than GitHub shows, and the last one counts the rest', async t => {
+t.test('annotations of one level stay within the limit of GitHub, and the last one counts the rest', async t => {
   const lines = await print();
   const errors = lines.filter(line => line.startsWith('::error '));
   t.equal(errors.length, 10);
@@ -15,14 +15,14 @@ t.test('no more of one level than GitHub shows, and the last one counts the rest
   t.ok(lines.filter(line => line.startsWith('::warning ')).length <= 10);
 });
 
-t.test('every line is one command, whatever the cluster says', async t => {
+t.test('every line is one workflow command, whatever text the cluster contains', async t => {
   for (const line of await print()) {
     t.match(line, /^::(error|warning) title=[^:,]*::/);
     t.notMatch(line.slice(2), /\r|\n|##vso\[|##\[/);
   }
 });
 
-t.test('what blocks is an error, what does not a warning, what is waived nothing', async t => {
+t.test('a blocking finding is an error, another finding is a warning, and a waived finding is omitted', async t => {
   const all = (await print(onlyNew)).join('\n');
   t.match(all, /^::error title=config\/waived-in-part in kind\.lab::Service shop\/cart: has come since$/m);
   t.match(all, /^::warning title=config\/waived-in-part in kind\.lab::Service shop\/cart: was there before$/m);
@@ -30,16 +30,16 @@ t.test('what blocks is an error, what does not a warning, what is waived nothing
   t.notMatch(all, /is accepted/);
 });
 
-t.test('what could not be told is an error', async t => {
-  t.match(await print(nothing), [/^::error title=run in nothing could not be told::the run was interrupted/]);
+t.test('an inconclusive check is an error', async t => {
+  t.match(await print(nothing), [/^::error title=run in nothing could not be decided::the run was interrupted/]);
   const few = everyVerdict.filter(event => event.type !== 'check' || event.result.check.id === 'node/throws');
   t.match(await print(few), [
-    /^::error title=node\/throws in kind\.lab could not be told::TypeError: x is not a function$/,
+    /^::error title=node\/throws in kind\.lab could not be decided::TypeError: x is not a function$/,
   ]);
 });
 
-t.test('what keeps many checks from deciding takes one annotation, not all that there are', async t => {
+t.test('a gap that affects many checks takes only one annotation', async t => {
   t.match(await print(outOfReach), [
-    /^::error title=4 checks in kind\.lab could not be told::not seen: https:\/\/lab cannot be reached \(node\/not-applicable, .*\)$/,
+    /^::error title=4 checks in kind\.lab could not be decided::not seen: https:\/\/lab cannot be reached \(node\/not-applicable, .*\)$/,
   ]);
 });

@@ -31,7 +31,7 @@ const schema = {
   },
 };
 
-t.test("GitLab's format is kept, and no fingerprint occurs twice", async t => {
+t.test('the report has the format of GitLab, and no duplicate fingerprint', async t => {
   const validate = new Ajv2020({ allErrors: true }).compile(schema);
   for (const events of [everyVerdict, onlyNew, nothing, [...everyVerdict, ...everyVerdict]]) {
     const issues = await print(events);
@@ -42,7 +42,7 @@ t.test("GitLab's format is kept, and no fingerprint occurs twice", async t => {
   }
 });
 
-t.test('as red as the gate: what blocks is critical or worse, what does not is minor or less', async t => {
+t.test('blocking findings are critical or worse, and other findings are minor or less', async t => {
   const of = (issues: any[], id: string): string[] =>
     issues.filter(({ check_name }) => check_name === id).map(({ severity }) => severity);
   const issues = await print();

@@ -50,13 +50,13 @@ function structure(html: string): readonly string[] {
   ];
 }
 
-t.test('nothing of a cluster, a plugin or a file of waivers is markup', async t => {
+t.test('text from a cluster, a plugin or a waivers file is never markup', async t => {
   const benign = structure(await pageOf(poisoned('x')));
   t.ok(benign.length > 500, 'elements were found');
   for (const payload of payloads) t.same(structure(await pageOf(poisoned(payload))), benign, oneLine(payload));
 });
 
-t.test('and that test can fail: a page that does not escape is noticed', async t => {
+t.test('the markup test detects a page that does not escape', async t => {
   const benign = structure(await pageOf(poisoned('x')));
   const unescaped: readonly (readonly [payload: string, entity: string, character: string])[] = [
     ['<img src=x onerror=alert(1)>', '&lt;', '<'],
@@ -70,7 +70,7 @@ t.test('and that test can fail: a page that does not escape is noticed', async t
   }
 });
 
-t.test('no character of the cluster acts on who reads the page or its source', t => {
+t.test('control characters from the cluster reach neither the page nor its source', t => {
   t.notMatch(page, /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u202a-\u202e\u2066-\u2069\u2028\ufffe\uffff]/);
   t.notMatch(page, /##vso\[/);
   t.end();
@@ -84,7 +84,7 @@ t.test('the template escapes every string, and nothing twice', t => {
   t.end();
 });
 
-t.test('the policy allows the style and the script of the page and nothing else', async t => {
+t.test('the Content Security Policy allows only the style and the script of the page', async t => {
   for (const html of [page, await pageOf(nothing), await pageOf([...everyVerdict, ...onlyNew])]) {
     const policy = /http-equiv="Content-Security-Policy" content="([^"]*)"/.exec(html)?.[1] ?? '';
     const hashes = (['style', 'script'] as const).map(name => {
@@ -101,7 +101,7 @@ t.test('the policy allows the style and the script of the page and nothing else'
   t.notMatch(page, /<(img|iframe|object|embed|link rel="stylesheet")/);
 });
 
-t.test('the reference of a plugin is a link only if it leads to the web', async t => {
+t.test('the reference of a plugin is a link only if it is a web URL', async t => {
   const of = async (reference: string): Promise<string> => {
     const fails = result('service/fails');
     const check = { ...fails.result.check, reference, guide: { breaks: 'b', confirm: '', repair: '', waive: '' } };
@@ -118,7 +118,7 @@ t.test('the reference of a plugin is a link only if it leads to the web', async 
   );
 });
 
-t.test('the catalogue is Markdown in which nothing acts', async t => {
+t.test('the pages of checks are rendered as Markdown without active content', async t => {
   const fails = result('service/fails');
   const guide = {
     breaks: 'The **Pods** of `shop` <img src=x onerror=alert(1)> and\n\n<script>alert(1)</script>\n\n# A heading',
@@ -142,7 +142,7 @@ t.test('the catalogue is Markdown in which nothing acts', async t => {
   t.equal(html.split('second line').length, 2, 'it stands once, and is linked to from elsewhere');
 });
 
-t.test('the verdict comes first, then causes, then what could not be seen, then every check', t => {
+t.test('the verdict comes first, then causes, gaps, and all checks', t => {
   const order = [
     '<h1',
     'BLOCKED',
@@ -162,7 +162,7 @@ t.test('the verdict comes first, then causes, then what could not be seen, then 
   t.end();
 });
 
-t.test('every check and every finding stands on the page, with the status that the gate gave it', async t => {
+t.test('every check and finding is on the page, with its status from the gate', async t => {
   const [run] = await wholeRuns(stream());
   for (const { id, status, result } of casesOf(run).filter(({ id }) => id !== 'run')) {
     const row = new RegExp(`data-kind="check" data-status="(\\w+)"[^>]*>\\n<tr><td>.*?<code>${id}</code>`).exec(page);
@@ -171,7 +171,7 @@ t.test('every check and every finding stands on the page, with the status that t
   }
 });
 
-t.test('with a baseline, only what is new is red', async t => {
+t.test('with a baseline, only new findings are red', async t => {
   const compared = await pageOf(onlyNew);
   const cause = (html: string, text: string): string =>
     new RegExp(`<article class="cause (\\w+)"(?:(?!</h3>).)*<bdi>${text}</bdi></h3>`, 's').exec(html)?.[1] ?? '';
@@ -180,7 +180,7 @@ t.test('with a baseline, only what is new is red', async t => {
   t.match(said(compared), 'high and worse, if it is new');
 });
 
-t.test('a waived finding has its end, its owner and its reason; and does not look like one that blocks', t => {
+t.test('a waived finding shows its expiry, owner and reason, and does not look blocking', t => {
   t.match(
     page,
     /<span class="tag">waived<\/span> <bdi>until 2027-01-31 by team-shop: moves &lt;b&gt;in&lt;\/b&gt; January/,
@@ -189,14 +189,14 @@ t.test('a waived finding has its end, its owner and its reason; and does not loo
   t.end();
 });
 
-t.test('a folded branch names what lies between, and what may', t => {
+t.test('a folded branch names its known and possible intermediate causes', t => {
   t.match(said(page).replace(/\s+/g, ' '), /9 findings: Certificate shop.*6 more/);
   t.match(page, 'possibly via node/skipped, not looked at');
   t.match(page, 'possibly via node/undecided, which could not be decided');
   t.end();
 });
 
-t.test('what was not seen comes with what to grant, and is never called seen', async t => {
+t.test('a gap is shown with the permission to grant, and never counts as seen', async t => {
   t.match(page, /listing nodes: refused \(403\) to me<\/bdi><p class="facts"><bdi>grant the verb list on nodes/);
   t.match(page, /<code>v1\/Node<\/code><\/th><td class="number">0<\/td><td><strong>no<\/strong>: forbidden/);
   t.notMatch(page, 'seen in full');
@@ -204,7 +204,7 @@ t.test('what was not seen comes with what to grant, and is never called seen', a
   const read: RunEventOf<'read'> = { type: 'read', resource: 'v1/Pod', count: 3, gaps: [] };
   const gaps: RunEventOf<'read'>['gaps'] = [{ of: 'v1/Pod', reason: 'timeout', detail: 'listing pods: no answer' }];
   const passing = [read, result('service/pass')];
-  t.match(await pageOf(runOf(passing, { exit: 0, reasons: [] })), 'All that was asked for was seen in full.');
+  t.match(await pageOf(runOf(passing, { exit: 0, reasons: [] })), 'All requested evidence was read completely.');
   t.match(await pageOf(runOf(passing, { exit: 0, reasons: [] })), 'No check reported a problem.<');
   t.match(
     await pageOf(runOf(passing, { exit: 3, reasons: ['no Node is Ready'] })),
@@ -236,7 +236,7 @@ t.test('several clusters have an overview and a section each, and share no id', 
   }
 });
 
-t.test('a large cluster makes a page that a browser can show, which says what it leaves out', async t => {
+t.test('the page of a large cluster has a limited size, and says what it omits', async t => {
   const fails = result('service/fails');
   const many = (check: string, count: number): RunEventOf<'check'> => {
     const findings = Array.from({ length: count }, (_, i): Finding => {
@@ -285,7 +285,7 @@ t.test('a large cluster makes a page that a browser can show, which says what it
   t.match(said(html), /... 30 more lines/);
 });
 
-t.test('a share is fair: who has little shows all of it', t => {
+t.test('the size limit is shared fairly, so a check with few findings shows all of them', t => {
   t.equal(fairShare([1, 2, 3], 10), Number.POSITIVE_INFINITY);
   t.equal(fairShare([1000, 1, 1000], 101), 50);
   t.equal(fairShare([1000, 1000], 1), 1);
@@ -293,7 +293,7 @@ t.test('a share is fair: who has little shows all of it', t => {
   t.end();
 });
 
-t.test('a check shows the severity of what it found, and that of what it may hide', async t => {
+t.test('a check shows the severity of its findings, and the severity that its gaps may hide', async t => {
   const severityOf = (id: string): string | undefined =>
     new RegExp(`<th scope="row"><code>${id}</code>.*?data-label="Severity">.*?>(\\w+)<`, 's').exec(page)?.[1];
   t.equal(severityOf('service/fails-below-the-gate'), 'low', 'it could say worse things, and did not');
@@ -301,6 +301,6 @@ t.test('a check shows the severity of what it found, and that of what it may hid
   t.equal(severityOf('service/pass'), 'high');
 });
 
-t.test('it is a reporter by name', async t => {
+t.test('html is a registered reporter', async t => {
   t.equal(await loadReporter('html'), html);
 });

@@ -10,14 +10,14 @@ import { type everyVerdict, hostile, onlyNew, stream, text } from './every-verdi
 const schema = JSON.parse(await readFile(join(packageRoot, 'src/results/report.schema.json'), 'utf8'));
 const report = JSON.parse(await text(json(stream(), { color: false })));
 
-t.test('the published schema accepts a run with every verdict, and refuses what it does not know', async t => {
+t.test('the published schema accepts a run with every verdict, and refuses unknown fields', async t => {
   const validate = new Ajv2020({ allErrors: true, allowUnionTypes: true }).compile(schema);
   t.ok(validate(report), JSON.stringify(validate.errors));
   t.notOk(validate({ ...report, more: 1 }));
   t.notOk(validate({ ...report, exit: 5 }));
 });
 
-t.test('waivers, what is new and what a run was told are part of it', async t => {
+t.test('the report includes waivers, new findings and the settings of the run', async t => {
   const of = (id: string): any => report.checks.find(({ check }: any) => check.id === id);
   const waiver = { owner: 'team-shop', until: '2027-01-31', reason: /^moves/ };
   t.match(of('config/waived'), { verdict: 'pass', findings: [{ waiver, novelty: 'known' }] });
@@ -35,11 +35,11 @@ t.test('waivers, what is new and what a run was told are part of it', async t =>
   t.ok(validate(more), JSON.stringify(validate.errors));
 });
 
-t.test('the schema knows every reason of a gap', async t => {
+t.test('the schema lists every gap reason', async t => {
   t.same(schema.$defs.gap.properties.reason.enum, [...gapReasons]);
 });
 
-t.test('strings of the cluster arrive as they are, and the report says which those are', async t => {
+t.test('strings from the cluster are unchanged, and the report says which fields contain them', async t => {
   const fails = report.checks.find(({ check }: any) => check.id === 'service/fails');
   t.same(
     fails.findings.slice(0, hostile.length).map(({ text }: any) => text),

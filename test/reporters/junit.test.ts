@@ -34,7 +34,7 @@ for (const { name, reporter, schema: file, refused } of dialects)
     }
   });
 
-t.test('a run that no check accounts for is red all the same', async t => {
+t.test('a run that blocks without a blocking check still has a failure', async t => {
   const [start, end] = [everyVerdict[0], everyVerdict.at(-1)];
   if (start?.type !== 'start' || end?.type !== 'end') throw new Error('start or end is missing');
   const passing = everyVerdict.filter(event => event.type === 'check' && event.result.check.id === 'service/pass');
@@ -57,14 +57,14 @@ t.test('a run that no check accounts for is red all the same', async t => {
   );
 });
 
-t.test('two clusters of one name have suites of their own', async t => {
+t.test('two clusters with the same name have separate suites', async t => {
   const report = await text(junit(stream([...everyVerdict, ...everyVerdict]), { color: false }));
   const names = [...report.matchAll(/<testsuite name="([^"]*)"/g)].map(([, name]) => name);
   t.equal(new Set(names).size, names.length);
   t.ok(names.includes('kind.lab-2 / service'));
 });
 
-t.test('the report is as red as the gate', async t => {
+t.test('the report has failures exactly if the gate blocks', async t => {
   t.match(caseOf('service/fails'), /<failure type="service\/fails"/);
   t.notMatch(caseOf('service/fails-below-the-gate'), /<failure|<error|<skipped/, 'a finding below the gate passes');
   t.match(caseOf('service/fails-below-the-gate'), /is untidy/, 'with its text');
@@ -82,21 +82,21 @@ t.test('the report is as red as the gate', async t => {
   t.match(quiet, /<system-out>[^<]*service\/fails-below-the-gate\nService shop\/cart: is untidy/);
 });
 
-t.test('a case with nothing but waived findings passes, with its text', async t => {
+t.test('a test case with only waived findings passes, and keeps its text', async t => {
   for (const id of ['config/waived', 'config/waived-blindness']) {
     t.notMatch(caseOf(id), /<failure|<error|<skipped/, id);
     t.match(caseOf(id), /<system-out>.*waived until 2027-01-31 by team-shop: moves &lt;b&gt;/s, id);
   }
 });
 
-t.test('the message is of what blocks, not of what is waived beside it', async t => {
+t.test('the failure message describes blocking findings, and not waived findings', async t => {
   t.match(caseOf('config/waived-in-part'), /<failure [^>]*message="Service shop\/cart: was there before"/);
   t.match(caseOf('config/waived-in-part'), /Service shop\/cart: is accepted\n.*\n {2}waived until/);
   t.match(caseOf('config/known-blindness'), /<error type="forbidden" message="not seen: listing secrets/);
   t.match(caseOf('service/fails-and-is-blind'), /<error type="forbidden" message="not seen: listing nodes/);
 });
 
-t.test('with a baseline, only what is new is red', async t => {
+t.test('with a baseline, only new findings are failures', async t => {
   const compared = await text(junit(stream(onlyNew), { color: false }));
   t.match(caseIn(compared, 'config/waived-in-part'), /<failure [^>]*message="Service shop\/cart: has come since"/);
   t.notMatch(caseIn(compared, 'config/known-blindness'), /<failure|<error/);
@@ -106,7 +106,7 @@ t.test('with a baseline, only what is new is red', async t => {
   t.match(compared, new RegExp(`failures="${count(/<failure /g)}" errors="${count(/<error /g)}"`));
 });
 
-t.test('the counts are those of the cases', async t => {
+t.test('the counts match the test cases', async t => {
   const count = (pattern: RegExp): number => [...xml.matchAll(pattern)].length;
   t.match(
     xml,
@@ -119,7 +119,7 @@ t.test('the counts are those of the cases', async t => {
   t.equal(count(/<error /g), 5);
 });
 
-t.test('nothing of the cluster is taken for markup, and no name occurs twice', async t => {
+t.test('text from the cluster is never markup, and no name occurs twice', async t => {
   t.notMatch(xml, /name="injected"/);
   t.notMatch(xml, /<script>/);
   t.notMatch(xml, /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f-\u009f\ufffe\uffff]|&#(x1b|27);/i);

@@ -10,13 +10,13 @@ const withGuides = everyVerdict.map(event =>
   event.type === 'check' ? { ...event, result: { ...event.result, check: { ...event.result.check, guide } } } : event,
 );
 
-t.test('the verdict comes first, then causes, what could not be told, and what to do', async t => {
+t.test('the verdict comes first, then causes, inconclusive checks, and repairs', async t => {
   const page = await print(withGuides);
   const order = [
     '### ❌ BLOCKED: `kind.lab`',
     '#### 18 findings, 8 causes',
     '  - explains',
-    '#### Could not be told',
+    '#### Could not be decided',
     '<details>',
   ];
   const places = order.map(part => page.indexOf(part));
@@ -32,7 +32,7 @@ t.test('the verdict comes first, then causes, what could not be told, and what t
   t.match(page, /- node\/throws: TypeError: x is not a function\n/);
 });
 
-t.test('bold is what blocks', async t => {
+t.test('blocking findings are bold', async t => {
   const page = await print();
   t.match(page, /- \*\*high\*\* `Service shop\/cart`: was there before /);
   t.match(page, /- low `Service shop\/cart`: is untidy /);
@@ -42,21 +42,21 @@ t.test('bold is what blocks', async t => {
   t.match(compared, /- high `Service shop\/cart`: was there before /, 'beside one that blocks');
 });
 
-t.test('every cluster, and a run that saw nothing, has its part', async t => {
+t.test('every cluster has a section, even if its run saw nothing', async t => {
   const page = await print([...everyVerdict, ...nothing]);
   t.match(page, /### ❌ BLOCKED: `kind\.lab`.*### ❓ INTERRUPTED: `nothing`\n\n- the run was interrupted/s);
 });
 
-t.test('what keeps many checks from deciding is said once', async t => {
+t.test('a gap that affects many checks is shown once', async t => {
   const page = await print(outOfReach);
   t.match(
     page,
     /\n- node\/not-applicable, node\/throws, node\/undecided, node\/unsettled: not seen: https⁠:\/\/lab cannot be reached\n/,
   );
-  t.match(await print(), /\n- node\/unsettled: what was found is younger than its grace, or of unknown age\n/);
+  t.match(await print(), /\n- node\/unsettled: the findings are younger than their grace, or of unknown age\n/);
 });
 
-t.test('what does not fit is never the verdict of a cluster', async t => {
+t.test('the size limit never drops the verdict of a cluster', async t => {
   const large = everyVerdict.map(event => {
     if (event.type !== 'check') return event;
     const findings = event.result.findings.map(one => ({ ...one, text: 'x'.repeat(200_000) }));

@@ -24,7 +24,7 @@ const one = (...reports: readonly Report[]): Report => {
 };
 const refused = (message: RegExp) => ({ code: 'ERR_INPUT', exit: 2, message });
 
-t.test('the parts of a run become one report, in any order', async t => {
+t.test('the shards of a run become one report, in any order', async t => {
   const elsewhere = [{ check: 'service/part-2', reason: 'runs in part 2 of 2' }];
   const parts = [
     part(2, 2, { asOf: '2027-01-15T12:00:30.000Z' }),
@@ -45,10 +45,10 @@ t.test('the parts of a run become one report, in any order', async t => {
   }
 });
 
-t.test('a part that is missing, or was interrupted, is no pass', async t => {
+t.test('a run with a missing or interrupted shard does not pass', async t => {
   const missing = one(part(1, 3), part(3, 3));
   t.equal(missing.exit, 3);
-  t.same(missing.reasons, ['part 2 of 3 is missing: nobody looked at its checks']);
+  t.same(missing.reasons, ['part 2 of 3 is missing: its checks have no results']);
   const interrupted = one(part(1, 2), part(2, 2, { interrupted: true, exit: 143 }));
   t.same([interrupted.exit, interrupted.interrupted], [3, true]);
   t.match(interrupted.reasons, [/part 2 of 2 was interrupted/]);
@@ -56,7 +56,7 @@ t.test('a part that is missing, or was interrupted, is no pass', async t => {
   t.same([noNode.exit, noNode.reasons], [3, ['no Node is Ready']]);
 });
 
-t.test('as red as its parts: 1 beats 3', async t => {
+t.test('the merged report has the worst exit code of its shards: 1 before 3', async t => {
   const failing = reportOf([resultOf({ findings: [findingOf()] }, 'service/a')], { shard: { index: 1, of: 2 } });
   const blind = reportOf([resultOf({ gaps: [gapOf()] }, 'service/b')], { shard: { index: 2, of: 2 } });
   const merged = one(failing, blind);
@@ -64,7 +64,7 @@ t.test('as red as its parts: 1 beats 3', async t => {
   t.equal(merged.reasons.length, 2);
 });
 
-t.test('the most urgent cause of all parts leads', async t => {
+t.test('the most urgent cause of all shards comes first', async t => {
   const low = findingOf({ severity: 'low' }, 'service/a');
   const high = findingOf({ severity: 'critical' }, 'service/b');
   const tree = (finding: string) => [{ finding, explains: [], possibly: [] }];
@@ -78,7 +78,7 @@ t.test('the most urgent cause of all parts leads', async t => {
   );
 });
 
-t.test('waivers are judged in every part, and told once', async t => {
+t.test('waivers are examined in every shard, and reported once', async t => {
   const own = (findings: readonly ReturnType<typeof findingOf>[]) => resultOf({ findings }, 'kubefault/waivers');
   const expired = findingOf({ message: 'expired' }, 'kubefault/waivers');
   const merged = one(
@@ -90,7 +90,7 @@ t.test('waivers are judged in every part, and told once', async t => {
   t.equal(merged.exit, 1);
 });
 
-t.test('parts that are not of one run are refused: what neither looked at would be hidden', async t => {
+t.test('shards of different runs are refused', async t => {
   const digest = (digest: string) => ({ bundle: [{ plugin: 'kubefault', version: '1', digest, checks: 2 }] });
   const rows: readonly (readonly [Partial<Report>, Partial<Report>, RegExp])[] = [
     [digest('sha256:a'), digest('sha256:b'), /not of one run with 1\.json: the checks/],
@@ -116,7 +116,7 @@ t.test('parts that are not of one run are refused: what neither looked at would 
   t.equal(one(part(1, 2, { clusterUid: 'a' }), part(2, 2)).clusterUid, 'a', 'one part may not have been told');
 });
 
-t.test('several clusters stay apart, and the same run twice is refused', async t => {
+t.test('several clusters stay separate, and a duplicate run is refused', async t => {
   const [a, b] = [
     reportOf([resultOf()], { cluster: 'a', target: 'a' }),
     reportOf([resultOf()], { cluster: 'b', target: 'b' }),
@@ -125,7 +125,7 @@ t.test('several clusters stay apart, and the same run twice is refused', async t
   t.throws(() => merge(a, b, a), refused(/it is the same run as another file/));
 });
 
-t.test('a cluster of the fleet of which there is no report is no pass', async t => {
+t.test('a fleet does not pass if a cluster has no report', async t => {
   const of = (context: string): Report =>
     reportOf([resultOf()], { cluster: context, target: context, fleet: { context, contexts: ['a', 'b', 'c'] } });
   const merged = merge(of('a'), of('c'));

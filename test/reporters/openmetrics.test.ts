@@ -5,7 +5,7 @@ import { everyVerdict, nothing, stream, text } from './every-verdict.ts';
 
 const print = (events: readonly RunEvent[] = everyVerdict): Promise<string> =>
   text(openmetrics(stream(events), { color: false }));
-t.test('it says what the gate says', async t => {
+t.test('the metrics agree with the gate', async t => {
   const metrics = await print();
   t.match(metrics, 'kubefault_run_blocks{cluster="kind.lab"} 1\n');
   t.match(

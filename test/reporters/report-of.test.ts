@@ -18,7 +18,7 @@ for (const [name, events] of Object.entries({
   nothing,
   part: [{ ...start, ...about }, ...others],
 }))
-  t.test(`${name}: every format says of a JSON report what it said of the run`, async t => {
+  t.test(`${name}: every format gives the same output for a JSON report as for its run`, async t => {
     const run = whole(events);
     const report = JSON.parse(await text(json(stream(run), { color: false })));
     for (const format of reporterNames) {

@@ -10,7 +10,7 @@ const log = { github: await print('github'), full: await print('full') };
 const results = (of: any): any[] => of.runs.flatMap((run: any) => run.results);
 const corpus = { everyVerdict, onlyNew, nothing, two: [...everyVerdict, ...everyVerdict] };
 
-t.test('every result has what GitHub asks for', async t => {
+t.test('every result has the fields that GitHub requires', async t => {
   for (const one of results(log.github)) {
     const [{ physicalLocation }, ...others] = one.locations;
     t.equal(others.length, 0);
@@ -32,7 +32,7 @@ t.test('every result has what GitHub asks for', async t => {
   }
 });
 
-t.test('what passed or is waived is no alert for GitHub, and the full profile has it', async t => {
+t.test('passed and waived results are omitted for GitHub, and included in the full profile', async t => {
   t.same([...new Set(results(log.github).map(({ kind }) => kind))].toSorted(), ['fail', 'open']);
   t.notOk(results(log.github).some(({ message }) => message.text.startsWith('Service shop/cart: is accepted')));
   t.same([...new Set(results(log.full).map(({ kind }) => kind))].toSorted(), ['fail', 'notApplicable', 'open', 'pass']);
@@ -48,7 +48,7 @@ t.test('what passed or is waived is no alert for GitHub, and the full profile ha
   t.ok(states.includes('new') && states.includes('unchanged'));
 });
 
-t.test('an error is what blocks, and blindness that blocks is open', async t => {
+t.test('a blocking finding is an error, and a blocking gap is an open result', async t => {
   const of = (id: string): any[] => results(log.github).filter(({ ruleId }) => ruleId === id);
   t.equal(
     of('service/fails').every(({ level, kind }) => level === 'error' && kind === 'fail'),
@@ -68,7 +68,7 @@ t.test('an error is what blocks, and blindness that blocks is open', async t => 
   t.same(levels.toSorted(), ['error', 'note'], 'what is known does not block');
 });
 
-t.test('the full profile has every check, also one whose blindness is accepted', async t => {
+t.test('the full profile has every check, including a check with a waived gap', async t => {
   const told = new Set(results(log.full).map(({ ruleId }) => ruleId));
   for (const event of everyVerdict)
     if (event.type === 'check') t.ok(told.has(event.result.check.id), event.result.check.id);
@@ -76,7 +76,7 @@ t.test('the full profile has every check, also one whose blindness is accepted',
   t.match(accepted, { kind: 'open', message: { text: /listing secrets: refused .* to me\nwaived until 2027-01-31/ } });
 });
 
-t.test('a run that did not see everything was no success', async t => {
+t.test('a run with gaps is not marked as successful', async t => {
   const [invocation] = log.github.runs[0].invocations;
   t.equal(invocation.executionSuccessful, false);
   t.match(
@@ -88,7 +88,7 @@ t.test('a run that did not see everything was no success', async t => {
   t.match(results(none), [{ kind: 'open', ruleId: 'run' }]);
 });
 
-t.test('each cluster has a category of its own, and each plugin its rules', async t => {
+t.test('each cluster has its own category, and each plugin its own rules', async t => {
   const { runs } = await print('github', corpus.two);
   const categories = runs.map(({ automationDetails }: any) => automationDetails.id.replace(/\/[^/]*$/, ''));
   t.same(categories, ['kubefault/kind.lab', 'kubefault/kind.lab-2']);
@@ -101,7 +101,7 @@ t.test('each cluster has a category of its own, and each plugin its rules', asyn
   }
 });
 
-t.test('more clusters than GitHub takes in one file are refused, with what to do', async t => {
+t.test('more clusters than GitHub accepts in one file are refused with a hint', async t => {
   const clusters = (count: number): readonly RunEvent[] => Array.from({ length: count }, () => nothing).flat();
   t.equal((await print('github', clusters(20))).runs.length, 20);
   await t.rejects(print('github', clusters(21)), {
@@ -111,7 +111,7 @@ t.test('more clusters than GitHub takes in one file are refused, with what to do
   t.equal((await print('full', clusters(21))).runs.length, 21);
 });
 
-t.test('too many results are cut by their severity, and it is said', async t => {
+t.test('if there are too many results, the least severe are omitted with a notice', async t => {
   const many = everyVerdict.map(event => {
     if (event.type !== 'check' || event.result.check.id !== 'service/fails') return event;
     const [first] = event.result.findings;
@@ -134,7 +134,7 @@ t.test('too many results are cut by their severity, and it is said', async t => 
     );
 });
 
-t.test('strings of the cluster make no link and no path of their own', async t => {
+t.test('strings from the cluster create no links or paths', async t => {
   const evil = ['../../../etc/passwd', '.', '..', 'a b', '[x](https://example.org)', 'C:\\x', ...hostile];
   const events = everyVerdict.map(event => {
     if (event.type !== 'check' || event.result.check.id !== 'service/fails') return event;

@@ -41,7 +41,7 @@ function parse(report: string): {
 }
 
 for (const [name, events] of Object.entries({ everyVerdict, onlyNew, nothing, two: [...everyVerdict, ...onlyNew] }))
-  t.test(`${name}: a strict parser takes TAP 14, and it is as red as the gate`, async t => {
+  t.test(`${name}: a strict parser accepts TAP 14, and the result agrees with the gate`, async t => {
     const { ok, problems, points } = parse(await print(tap, events));
     t.same(problems, []);
     t.equal(ok, false);
@@ -53,7 +53,7 @@ for (const [name, events] of Object.entries({ everyVerdict, onlyNew, nothing, tw
     );
   });
 
-t.test('each check has the point that the gate gives it', async t => {
+t.test('each check has a test point with its status from the gate', async t => {
   for (const reporter of [tap, tap13]) {
     const { points } = parse(await print(reporter, everyVerdict));
     const of = (id: string): Result | undefined => points.find(({ name }) => name.split(' ')[0] === id);
@@ -67,7 +67,7 @@ t.test('each check has the point that the gate gives it', async t => {
   }
 });
 
-t.test('a run without anything that blocks is well', async t => {
+t.test('a run in which nothing blocks passes', async t => {
   const [start, end] = [everyVerdict[0], everyVerdict.at(-1)];
   if (!start || end?.type !== 'end') throw new Error('start or end is missing');
   const well = everyVerdict.filter(
@@ -78,7 +78,7 @@ t.test('a run without anything that blocks is well', async t => {
   t.equal(parse(await print(tap13, events)).ok, true);
 });
 
-t.test('strings of the cluster are inert, and the diagnostics have them', async t => {
+t.test('strings from the cluster are escaped, and appear in the diagnostics', async t => {
   const { points } = parse(await print(tap, everyVerdict));
   const fails = points.find(({ name }) => name.startsWith('service/fails '));
   t.match(fails?.diag?.found, [/Certificate shop\//], 'YAML that reads back');

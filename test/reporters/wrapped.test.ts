@@ -1,7 +1,7 @@
 import t from 'tap';
 import { wrapped } from '../../src/reporters/wrapped.ts';
 
-t.test('a line goes on below its text, beside the lines of the tree', async t => {
+t.test('a wrapped line is indented below its text, beside the lines of the tree', async t => {
   const rows: readonly (readonly [line: string, columns: number, lines: readonly string[]])[] = [
     ['short', 5, ['short']],
     ['Not run: one check that needs something', 32, ['Not run: one check that needs', '  something']],

@@ -44,14 +44,14 @@ const named = [
   'ServiceAccount shop/runner',
 ];
 
-t.test('a Pod and whatever makes Pods refer to everything that the spec names', async t => {
+t.test('a Pod and a Pod controller refer to every object that the Pod spec names', async t => {
   t.same(names(Pod.links?.({ apiVersion: 'v1', kind: 'Pod', metadata, spec }).references), named);
   const jobTemplate = { spec: { template: { spec } } };
   const job = { apiVersion: 'batch/v1', kind: 'CronJob', metadata, spec: { jobTemplate } } as const;
   t.same(names(CronJob.links?.(job).references), named);
 });
 
-t.test('a Service selects Pods of its namespace, and without a selector none', async t => {
+t.test('a Service selects Pods of its namespace, and no Pods without a selector', async t => {
   const service = (selector: Record<string, string> | undefined): readonly unknown[] =>
     Service.links?.({ apiVersion: 'v1', kind: 'Service', metadata, spec: { selector } }).selects ?? [];
   t.same(service({ app: 'web' }), [{ kind: 'Pod', namespace: 'shop', labels: { matchLabels: { app: 'web' } } }]);
@@ -59,7 +59,7 @@ t.test('a Service selects Pods of its namespace, and without a selector none', a
   t.same(service(undefined), []);
 });
 
-t.test('a Lease is about a Node in one namespace only', async t => {
+t.test('only a Lease in kube-node-lease refers to a Node', async t => {
   const lease = (namespace: string): string | undefined =>
     Lease.links?.({ apiVersion: 'v1', kind: 'Lease', metadata: { name: 'worker', namespace } }).node;
   t.equal(lease('kube-node-lease'), 'worker');
@@ -72,7 +72,7 @@ t.test('an Ingress refers to its Services', async t => {
   t.same(names(Ingress.links?.(ingress).references), ['Service shop/web']);
 });
 
-t.test('no links of an object that lacks everything throw', async t => {
+t.test('the links of an empty object do not throw', async t => {
   for (const resource of Object.values<unknown>(resources).filter(isResource))
     t.doesNotThrow(() => {
       const links = resource.links?.({ kind: 'X', apiVersion: 'v1', metadata: { name: 'x' } });

@@ -14,7 +14,7 @@ const values: Readonly<Record<string, readonly [string, SecretProblem | undefine
   empty: ['', undefined],
 };
 
-t.test('a Secret says which values are no plain text, and hides all values', async t => {
+t.test('a Secret reports which values are not plain text, and hides all values', async t => {
   const data = Object.fromEntries(Object.entries(values).map(([key, [value]]) => [key, value]));
   const secret = decode(Secret, { metadata: { name: 'db', namespace: 'shop' }, data }) as Secret;
   const expected = Object.entries(values).flatMap(([key, [, problem]]) => (problem ? [{ key, problem }] : []));

@@ -6,7 +6,7 @@ const named = (object: object): readonly string[] =>
 const metadata = { name: 'front', namespace: 'shop' };
 const to = (name: string): object => ({ backend: { service: { name } } });
 
-t.test('an Ingress names Services of its namespace by default and by path', async t => {
+t.test('an Ingress names Services of its namespace in its default backend and its paths', async t => {
   const rules = [
     { http: { paths: [to('web'), { backend: { resource: { kind: 'Bucket', name: 'files' } } }] } },
     { host: 'a' },
@@ -25,7 +25,7 @@ t.test('webhooks name a Service of any namespace, or a URL', async t => {
   }
 });
 
-t.test('a local APIService names none', async t => {
+t.test('a local APIService names no Service', async t => {
   const service = { namespace: 'kube-system', name: 'metrics-server' };
   t.same(named({ kind: 'APIService', metadata: { name: 'v1' }, spec: { service } }), [
     'Service kube-system/metrics-server',

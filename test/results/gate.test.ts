@@ -77,7 +77,7 @@ const undecidedCheck = resultOf({ gaps: [gapOf()] }, 'service/b');
 const fine = resultOf({}, 'service/c');
 const exit = (...args: Parameters<typeof gateRun>): number => gateRun(...args).exit;
 
-t.test('1 beats 3, 3 beats 0, a signal beats all; nothing else is 0', async t => {
+t.test('a signal takes precedence over exit code 1, 1 over 3, and 3 over 0', async t => {
   t.equal(exit([fine], { failOn: 'high', absent: [] }), 0);
   t.equal(exit([fine, undecidedCheck], { failOn: 'high', absent: [] }), 3);
   t.equal(exit([fine], { failOn: 'high', absent: ['no Node is Ready'] }), 3);

@@ -109,7 +109,7 @@ t.test('complete evidence and no finding is a pass', async t => {
 });
 
 for (const reason of gapReasons)
-  t.test(`${reason}: neither a subject nor anything read may be missed`, async t => {
+  t.test(`${reason}: a gap in the subjects or in other evidence never passes`, async t => {
     for (const of of [Service.id, Pod.id]) {
       const { result, exit } = await judge(lists, { gaps: { [of]: { reason } } });
       t.same([result.verdict, result.gate, exit], ['inconclusive', 'blocks', 3], of);
@@ -117,12 +117,12 @@ for (const reason of gapReasons)
     }
   });
 
-t.test('a gap that no subject touched decides nothing', async t => {
+t.test('a gap that no subject touched does not affect the verdict', async t => {
   const { result } = await judge(fine, { gaps: { [Pod.id]: { reason: 'forbidden' } } });
   t.equal(result.verdict, 'pass');
 });
 
-t.test('swallowing the gap does not help', async t => {
+t.test('a check that catches the gap error is still inconclusive', async t => {
   const swallows = examining((_, { list }) => {
     try {
       return list(Pod);
@@ -134,7 +134,7 @@ t.test('swallowing the gap does not help', async t => {
   t.equal(result.verdict, 'inconclusive');
 });
 
-t.test('nor does skipping after it, or hiding it in a fact that another check computed', async t => {
+t.test('a gap still counts if the check skips afterwards, or reads it through a cached fact', async t => {
   const skips = examining((_, { list, skip }) => {
     try {
       list(Pod);
@@ -157,7 +157,7 @@ t.test('nor does skipping after it, or hiding it in a fact that another check co
   t.same([result.verdict, result.examined], ['inconclusive', 0], 'for every subject, not only the first');
 });
 
-t.test('a namespace that was seen is judged although another was not', async t => {
+t.test('a readable namespace is examined although another namespace has a gap', async t => {
   const objects = [readyNode, service('cart'), service('web', 'other')];
   const gaps = { [Pod.id]: { reason: 'forbidden', seen: ['shop'] } } as const;
   const { result } = await judge(lists, { objects, gaps });
@@ -166,7 +166,7 @@ t.test('a namespace that was seen is judged although another was not', async t =
   t.equal((await judge(lists, { objects, gaps, namespaces: ['shop'] })).result.verdict, 'pass');
 });
 
-t.test('a finding stands beside a gap, and 1 beats 3', async t => {
+t.test('a finding is reported beside a gap, and exit code 1 takes precedence over 3', async t => {
   const both = examining((_, { report, list }) => {
     report('bad', {});
     list(Pod);
@@ -175,7 +175,7 @@ t.test('a finding stands beside a gap, and 1 beats 3', async t => {
   t.same([result.verdict, result.findings.length, result.gaps.length, exit], ['fail', 1, 1, 1]);
 });
 
-t.test('a mild finding does not hide that worse may be behind a gap', async t => {
+t.test('a mild finding does not hide a gap that may contain a worse finding', async t => {
   const both = examining((_, { report, list }) => {
     report('mild', {});
     list(Pod);
@@ -185,7 +185,7 @@ t.test('a mild finding does not hide that worse may be behind a gap', async t =>
   t.equal((await judge(both)).exit, 0, 'without the gap it is reported and does not block');
 });
 
-t.test('a mild check may say something worse, and counts as that where it is blind', async t => {
+t.test('a gap counts with the highest severity that its check can report', async t => {
   const mostlyMild = examining((_, { list }) => list(Pod), {
     severity: 'low',
     messages: { bad: { text: 'is bad', severity: 'critical' } },
@@ -194,7 +194,7 @@ t.test('a mild check may say something worse, and counts as that where it is bli
   t.equal(exit, 3);
 });
 
-t.test('the threshold holds for findings and for blindness', async t => {
+t.test('the threshold applies to findings and to gaps', async t => {
   const bad = examining((_, { report }) => report('bad', {}));
   t.equal((await judge(bad, { failOn: 'critical' })).exit, 0);
   t.equal((await judge(bad, { failOn: 'high' })).exit, 1);
@@ -216,7 +216,7 @@ t.test('a young finding, or one of unknown age, is unsettled: neither pass nor f
   t.equal((await judge(since('2026-01-01T11:59:00Z'), { grace: 0 })).result.verdict, 'fail', '--grace caps it');
 });
 
-t.test('an age that the uncertainty of now straddles is undecided, also if the check goes on', async t => {
+t.test('an age within the uncertainty of the current time is undecided, even if the check continues', async t => {
   const asks = examining((_, { older }) => {
     try {
       older('2026-01-01T11:59:00Z', '90s');
@@ -233,7 +233,7 @@ t.test('an age that the uncertainty of now straddles is undecided, also if the c
   t.match(result.undecided, [{ reason: /--captured-at/, count: 1 }]);
 });
 
-t.test('an expected object that is absent is examined; one that may be there is not', async t => {
+t.test('an expected object is examined if it is known to be absent, and not if its list has a gap', async t => {
   const ref = { kind: 'Service', namespace: 'kube-system', name: 'kube-dns' };
   const expects = examining((service, { absent, report }) => void (service ?? report('bad', {}, { on: absent })), {
     expects: [ref],
@@ -244,12 +244,12 @@ t.test('an expected object that is absent is examined; one that may be there is 
   t.same([blind.result.verdict, blind.result.findings.length], ['inconclusive', 0]);
 });
 
-t.test('a cluster without a Ready Node is not judged', async t => {
+t.test('a cluster without a Ready Node does not pass', async t => {
   const unready = { ...readyNode, status: { conditions: [{ type: 'Ready', status: 'False' }] } };
   t.match(await judge(lists, { objects: [unready, service('cart')] }), { exit: 3, reasons: ['no Node is Ready'] });
 });
 
-t.test('a run that could see nothing is never green, whatever is accepted or below the threshold', async t => {
+t.test('a run that could see nothing never passes, regardless of waivers and threshold', async t => {
   const gaps = { [Service.id]: { reason: 'forbidden' } } as const;
   const accepted = {
     check: 'service/a',
@@ -268,7 +268,7 @@ t.test('a run that could see nothing is never green, whatever is accepted or bel
       });
 });
 
-t.test('a profile without anything to examine is not judged; a check that was named is not applicable', async t => {
+t.test('a profile with nothing to examine does not pass, and a named check is not applicable', async t => {
   const skips = examining((_, { skip }) => skip('is none of its business'));
   for (const [check, objects] of [
     [lists, [readyNode]],
@@ -283,7 +283,7 @@ t.test('a profile without anything to examine is not judged; a check that was na
   }
 });
 
-t.test('a selected namespace has to exist; one that holds nothing to examine is named', async t => {
+t.test('a selected namespace must exist, and an empty namespace is named in a note', async t => {
   const namespace = (name: string): RawObject => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } });
   const objects = [readyNode, namespace('shop'), namespace('empty'), service('cart')];
   const judged = async (conditions: Conditions) => {
@@ -291,7 +291,7 @@ t.test('a selected namespace has to exist; one that holds nothing to examine is 
     return [exit, ...reasons, ...notes];
   };
   t.same(await judged({ namespaces: ['shop'] }), [0]);
-  t.same(await judged({ namespaces: ['shop', 'empty'] }), [0, 'Nothing was there to examine: namespace empty.']);
+  t.same(await judged({ namespaces: ['shop', 'empty'] }), [0, 'There was nothing to examine: namespace empty.']);
   t.same(await judged({ namespaces: ['empty'] }), [3, 'no check found anything to examine']);
   t.same(await judged({ namespaces: ['empty'], isNamed: true }), [0]);
   for (const isNamed of [true, false])
@@ -311,7 +311,7 @@ t.test('layers without anything to examine block nothing and are named', async t
     [
       { 'service/a': lists, 'etcd/a': skips, 'dns/a': skips, 'dns/b': lists },
       0,
-      ['Nothing was there to examine: etcd.'],
+      ['There was nothing to examine: etcd.'],
     ],
     [{ 'service/a': lists }, 0, undefined],
     [{ 'service/a': skips, 'etcd/a': skips }, 3, undefined],
@@ -321,7 +321,7 @@ t.test('layers without anything to examine block nothing and are named', async t
   }
 });
 
-t.test('a finding stays where what only decorates it cannot be seen', async t => {
+t.test('a finding stays if its supplementary evidence cannot be read', async t => {
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a', namespace: 'shop' }, spec: { containers: [] } };
   const objects = [readyNode, service('cart'), pod];
   const gaps = { [Pod.id]: { reason: 'forbidden' } } as const;

@@ -92,7 +92,7 @@ async function judge(
   return { result, reads, events };
 }
 
-t.test('what a document says decides, and each is read once however many subjects ask', async t => {
+t.test('a document decides the verdict, and is read once for any number of subjects', async t => {
   const check = reading((_, { read, report }) => {
     for (const { text } of (read(Log, key) as PodLog | undefined)?.lines ?? [])
       if (text.includes('fatal')) report('bad', { why: text });
@@ -117,7 +117,7 @@ t.test('what a document says decides, and each is read once however many subject
   t.equal((await judge(check, [log('2026-01-01T11:00:00Z fine\n')])).result.verdict, 'pass');
 });
 
-t.test('a document that was not recorded, cannot be had or means nothing is never a pass', async t => {
+t.test('a document that is unrecorded, unavailable or malformed never gives a pass', async t => {
   const reads = reading((_, { read }) => void read(Answer, { n: 1 }));
   t.match((await judge(reads)).result, {
     verdict: 'inconclusive',
@@ -130,7 +130,7 @@ t.test('a document that was not recorded, cannot be had or means nothing is neve
   t.equal((await judge(reads, [], { answer: () => 'fine' })).result.verdict, 'pass');
 });
 
-t.test('a check that swallows what stops it passes nothing', async t => {
+t.test('a check that catches the error for a missing document does not pass', async t => {
   const swallowing = reading((_, { read }) => {
     try {
       read(Answer, { n: 1 });
@@ -141,7 +141,7 @@ t.test('a check that swallows what stops it passes nothing', async t => {
   t.same([result.verdict, reads], ['pass', ['answer 1']], 'it was examined anew with the document');
 });
 
-t.test('what was reported before the document was there is not reported twice', async t => {
+t.test('a finding that was reported before a document arrived is not reported twice', async t => {
   const check = reading((subject, { read, report }) => {
     report('bad', { why: 'before' });
     if (read(Answer, { n: (subject as Service).metadata.name === 'a' ? 1 : 2 }) !== '')
@@ -157,7 +157,7 @@ t.test('what was reported before the document was there is not reported twice', 
   t.equal(result.examined, 2);
 });
 
-t.test('a document may lead to another, three times; then it is a gap and not a wait for ever', async t => {
+t.test('documents are read in three rounds, and a later request is a gap', async t => {
   const chain = (most: number) =>
     reading((_, { read }) => {
       for (let n = 0; n < most; n++) read(Answer, { n });
@@ -169,7 +169,7 @@ t.test('a document may lead to another, three times; then it is a gap and not a 
   t.same(endless.reads.length, 3);
 });
 
-t.test('what goes beyond the budget of a kind is a gap, by name, and the rest is read', async t => {
+t.test('documents beyond the budget of their kind are named gaps, and the others are read', async t => {
   const greedy = reading((subject, { read }) => {
     const offset = (subject as Service).metadata.name === 'a' ? 0 : 2;
     read(Answer, { n: offset });
@@ -183,7 +183,7 @@ t.test('what goes beyond the budget of a kind is a gap, by name, and the rest is
   });
 });
 
-t.test('a fact may read documents; it is computed anew when they are there', async t => {
+t.test('a fact may read documents, and is recomputed when they arrive', async t => {
   let computed = 0;
   const fact = (reader: { read: (document: typeof Answer, key: { n: number }) => string }): string => {
     computed++;
@@ -198,13 +198,13 @@ t.test('a fact may read documents; it is computed anew when they are there', asy
   t.equal((await judge(check)).result.verdict, 'inconclusive');
 });
 
-t.test('a document that was not declared is a mistake of the check', async t => {
+t.test('reading an undeclared document is an error of the check', async t => {
   const undeclared = reading((_, { read }) => void read(Answer, { n: 1 }), { documents: [Log] });
   const { result } = await judge(undeclared, [], { answer: () => 'x' });
   t.match(result, { verdict: 'error', error: { message: /answer is read and not declared/ } });
 });
 
-t.test('what only decorates a finding decides nothing, whether it is there or not', async t => {
+t.test('a supplementary document never changes the verdict', async t => {
   const check = reading((_, { report }) => report('bad', { why: 'x' }), {
     documents: [],
     enriches: [Answer],
@@ -219,7 +219,7 @@ t.test('what only decorates a finding decides nothing, whether it is there or no
   t.same(denied.reads, [], 'what is not allowed is not read');
 });
 
-t.test('a generator of evidence keeps what it gave before something that was not seen', async t => {
+t.test('a generator of evidence keeps the lines that it yielded before a gap', async t => {
   const check = reading((_, { report }) => report('bad', { why: 'x' }), {
     documents: [],
     enriches: [Answer],
@@ -237,7 +237,7 @@ t.test('a generator of evidence keeps what it gave before something that was not
   ]);
 });
 
-t.test('a log that is longer than what was read has no "no such line"', async t => {
+t.test('a truncated log cannot prove that a line is absent', async t => {
   const check = (member: 'lines' | 'tail') =>
     reading((_, { read, report }) => {
       const found = (read(Log, key) as PodLog | undefined)?.[member].some(({ text }) => text.includes('fatal'));
@@ -252,7 +252,7 @@ t.test('a log that is longer than what was read has no "no such line"', async t 
   t.equal((await judge(check('tail'), [log(`${rows(1_999)}fatal`)])).result.verdict, 'fail');
 });
 
-t.test('the kubelet says that there is no log: that is seen, and any other refusal is not', async t => {
+t.test('a kubelet response that there is no log is evidence, and any other refusal is a gap', async t => {
   const check = reading((_, { read, report }) => {
     if (read(Log, key) === undefined) report('bad', { why: 'no log' });
   });
@@ -264,7 +264,7 @@ t.test('the kubelet says that there is no log: that is seen, and any other refus
   t.match([answer, gap], [undefined, { ...documentGap(want, 'server-error', ''), detail: /502/ }]);
 });
 
-t.test('a document outside of a sample is no gap, and the ledger counts only what was read', async t => {
+t.test('a document outside of a sample is not a gap, and only documents that were read are counted', async t => {
   const sample = { ...Answer, id: 'answer sample', isSample: true } as const;
   const asksForMany = reading(
     (_, { read, report }) => {

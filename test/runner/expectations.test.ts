@@ -29,41 +29,41 @@ const table = (resource: AnyResource, objects: readonly RawObject[], isSeen: boo
 const told = (expect: Expectations, objects = cluster, isSeen = true): ReturnType<typeof unmet> =>
   unmet(expect, { nodes: table(Node, objects, isSeen), namespaces: table(Namespace, objects, isSeen) });
 
-t.test('what holds is not mentioned, and nothing is expected unasked', async t => {
+t.test('met expectations are not mentioned, and there are none by default', async t => {
   const none = { broken: [], unknown: [] };
   t.same(told({ uid: 'u-1', nodes: 2, namespaces: ['shop', 'kube-system'] }), none);
   t.same(told({}, []), none);
   t.same(told({ namespaces: [] }, []), none);
 });
 
-t.test('what does not hold is named with what was found', async t => {
+t.test('an unmet expectation is reported with the value that was found', async t => {
   t.same(told({ uid: 'u-9', nodes: 3, namespaces: ['shop', 'pay'] }), {
     broken: [
-      'kube-system is to have the uid u-9, and it has u-1',
-      'Namespace pay is to exist, and there is no such Namespace',
-      'there are to be at least 3 Nodes, and 2 were seen',
+      'kube-system must have the uid u-9, but it has u-1',
+      'Namespace pay must exist, but there is no such Namespace',
+      'there must be at least 3 Nodes, but 2 were seen',
     ],
     unknown: [],
   });
   t.same(told({ uid: 'u-1', nodes: 1 }, []).broken, [
-    'kube-system is to have the uid u-1, and there is no such Namespace',
-    'there are to be at least 1 Node, and 0 were seen',
+    'kube-system must have the uid u-1, but there is no such Namespace',
+    'there must be at least 1 Node, but 0 were seen',
   ]);
   t.same(told({ uid: 'u-2' }).broken.length, 1, 'the uid of another Namespace is not it');
 });
 
-t.test('what was not seen is neither: it could not be told', async t => {
+t.test('an expectation that cannot be verified is neither met nor unmet', async t => {
   const { broken, unknown } = told({ uid: 'u-1', nodes: 3, namespaces: ['shop'] }, [], false);
   t.same(broken, []);
   t.same(unknown, [
-    'kube-system is to have the uid u-1, and that was not seen: listing namespaces: refused',
-    'Namespace shop is to exist, and that was not seen: listing namespaces: refused',
-    'there are to be at least 3 Nodes, and 0 were seen: listing nodes: refused',
+    'kube-system must have the uid u-1, but this could not be verified: listing namespaces: refused',
+    'Namespace shop must exist, but this could not be verified: listing namespaces: refused',
+    'there must be at least 3 Nodes, but 0 were seen: listing nodes: refused',
   ]);
   t.match(told({ uid: 'u-1' }, [object('Namespace', 'kube-system')]), { broken: [], unknown: [/has no uid/] });
 });
 
-t.test('what was seen in spite of a gap counts', async t => {
+t.test('objects that were read in spite of a gap count', async t => {
   t.same(told({ uid: 'u-1', nodes: 2, namespaces: ['shop'] }, cluster, false), { broken: [], unknown: [] });
   t.equal(told({ uid: 'u-9' }, cluster, false).broken.length, 1, 'a wrong uid is wrong, whatever else is there');
 });

@@ -59,24 +59,21 @@ const ids = {
 const run = async (checks: Readonly<Record<string, AnyCheck>>, more = {}, selection = {}): Promise<any> =>
   endOf(await runChecks(checks, { source: fixture(objects as never), ...more }, selection)).causes;
 
-t.test(
-  'a finding on one of many Pods explains what is said of all, and is explained by what holds for one',
-  async t => {
-    const causes = await run({ 'node/broken': nodes, 'workload/broken': pods, 'service/broken': services });
-    t.match(causes, [
-      {
-        finding: ids.node,
-        explains: [
-          { finding: ids.pods, by: ids.node, relation: 'same-node', via: [] },
-          { finding: ids.service, by: ids.pods, relation: 'selector', via: [] },
-        ],
-      },
-    ]);
-    t.equal(causes.length, 1);
-  },
-);
+t.test('a finding on one Pod explains a finding on its workload, and is explained by a cause of that Pod', async t => {
+  const causes = await run({ 'node/broken': nodes, 'workload/broken': pods, 'service/broken': services });
+  t.match(causes, [
+    {
+      finding: ids.node,
+      explains: [
+        { finding: ids.pods, by: ids.node, relation: 'same-node', via: [] },
+        { finding: ids.service, by: ids.pods, relation: 'selector', via: [] },
+      ],
+    },
+  ]);
+  t.equal(causes.length, 1);
+});
 
-t.test('what is not selected is walked through; a failure mode without a check, too', async t => {
+t.test('the search for causes goes through unselected checks and failure modes without a check', async t => {
   const checks = { 'node/broken': nodes, 'workload/broken': pods, 'service/broken': services };
   const [cause] = await run(checks, {}, { skip: ['workload/*'] });
   t.match(cause, {
@@ -90,7 +87,7 @@ t.test('what is not selected is walked through; a failure mode without a check, 
   t.equal((await run(others)).length, 2, 'nothing is known of it');
 });
 
-t.test('a check that could not be decided is walked through; one that found nothing is not', async t => {
+t.test('the search for causes goes through an inconclusive check, and not through a passed check', async t => {
   const quiet = defineCheck({ ...about, subject: Pod, causedBy: { 'node/broken': 'same-node' }, examine: () => {} });
   const blind = defineCheck({ ...quiet, examine: (_, { cannotTell }) => cannotTell('it is dark') });
   const others = { 'node/broken': nodes, 'service/broken': services };
@@ -112,7 +109,7 @@ t.test('the tree that blocks comes first, however small', async t => {
   );
 });
 
-t.test('the links of a plugin that throw relate nothing, and cost nothing', async t => {
+t.test('links of a plugin that throw are ignored', async t => {
   const Odd = defineResource<any>()({
     id: 'acme.io/v1/Odd',
     plural: 'odds',
@@ -132,7 +129,7 @@ t.test('the links of a plugin that throw relate nothing, and cost nothing', asyn
   t.equal((await run({ 'node/broken': nodes, 'workload/odd': odds }, { source })).length, 2);
 });
 
-t.test('the report says as of when the cluster was seen', async t => {
+t.test('the report has the time at which the cluster was read', async t => {
   const checks = { 'node/broken': nodes };
   t.match(endOf(await runChecks(checks, { source: fixture(objects as never) })).asOf, /^20..-/);
 });

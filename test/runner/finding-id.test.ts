@@ -12,7 +12,7 @@ const name = (object: any): string => {
   return `${on.kind} ${on.name}${node ? ` on ${node}` : ''}`;
 };
 
-t.test('an object is lifted to its top controller, from what it says itself', async t => {
+t.test('an object is lifted to its top controller using only its own metadata', async t => {
   t.equal(name({ kind: 'Pod', metadata: { name: 'alone', namespace: 'shop' } }), 'Pod alone');
   t.equal(name(owned('StatefulSet', 'db')), 'StatefulSet db');
   t.equal(name(owned('ReplicaSet', 'web-5d8f6', { labels: { 'pod-template-hash': '5d8f6' } })), 'Deployment web');
@@ -22,7 +22,7 @@ t.test('an object is lifted to its top controller, from what it says itself', as
   t.equal(name(owned('Node', 'n1')), 'Pod x', 'a mirror Pod is named for component and Node');
 });
 
-t.test('a Job is lifted to its CronJob only if it is named for the minute it was made in', async t => {
+t.test('a Job is lifted to its CronJob only if its name contains its creation minute', async t => {
   const created = '2026-01-01T12:00:00Z';
   const minute = Math.floor(Date.parse(created) / 60_000);
   t.equal(name(owned('Job', `backup-${minute}`, { creationTimestamp: created })), 'CronJob backup');

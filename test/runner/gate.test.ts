@@ -20,7 +20,7 @@ const waiver: Waiver = {
 const judged = (...times: readonly Interval[]): string | undefined =>
   gate([resultOf({ findings: [findingOf()] })], times.map(table), { failOn: 'high', waivers: [waiver] })[0]?.gate;
 
-t.test('a waiver holds on its days, whatever was refused or is not served: that has no time of its own', async t => {
+t.test('a waiver stays valid if a list is forbidden or not served, and so has no time', async t => {
   t.equal(judged({ from: at, to: at + 1000 }), 'ok');
   t.equal(judged({ from: at, to: at + 1000 }, anytime), 'ok');
   t.equal(judged(anytime), 'blocks', 'of a recording that nobody dated');

@@ -10,7 +10,7 @@ import { readyNode, runChecks } from './run-checks.ts';
 
 const began = Date.parse('2026-01-01T12:00:00Z');
 const metadata = { name: 'a', namespace: 'shop' };
-const message = 'the run reached its limit of 1m (--run-timeout)';
+const message = 'the run timed out after 1m (--run-timeout)';
 
 /** Says of each subject that it is bad since `since`. */
 const check = (subject: typeof Service | typeof ConfigMap, since: string): AnyCheck =>
@@ -96,7 +96,7 @@ const old = '2026-01-01T00:00:00Z';
 const low = (subject: typeof Service | typeof ConfigMap): AnyCheck =>
   ({ ...check(subject, old), severity: 'low' }) as AnyCheck;
 
-t.test('what was read before the limit is judged, and a proven finding blocks', async t => {
+t.test('evidence that was read before the time limit is examined, and a proven finding blocks', async t => {
   const checks = { 'service/old': check(Service, old), 'config/old': check(ConfigMap, old) };
   const { verdicts, results, end } = await limited(checks, { on: Service.id, atLook: 1 });
   t.same(verdicts, { 'config/old': 'fail', 'service/old': 'inconclusive' });
@@ -104,20 +104,20 @@ t.test('what was read before the limit is judged, and a proven finding blocks', 
   t.match(end, { exit: 1, interrupted: false });
 });
 
-t.test('a run that reached its limit is never green', async t => {
+t.test('a run that timed out never passes', async t => {
   const { end } = await limited({ 'service/low': low(Service) }, { on: Service.id, atLook: 1 });
-  t.match(end, { exit: 3, reasons: [`${message}: what was not read by then is missing`] });
+  t.match(end, { exit: 3, reasons: [`${message}: some evidence was not read`] });
 });
 
-t.test('a look that the limit ends takes nothing from the look before', async t => {
+t.test('if a repeated read times out, the results of the previous read stay', async t => {
   const checks = { 'service/young': check(Service, '2026-01-01T11:59:50Z'), 'config/old': low(ConfigMap) };
   const { verdicts, results, end } = await limited(checks, { on: Service.id, atLook: 2 });
   t.same(verdicts, { 'config/old': 'fail', 'service/young': 'inconclusive' });
   t.match(results.find(({ check }) => check.id === 'service/young')?.findings, [{ state: 'unsettled' }]);
-  t.same(end?.type === 'end' && end.absent, [`${message}: what was not read by then is missing`]);
+  t.same(end?.type === 'end' && end.absent, [`${message}: some evidence was not read`]);
 });
 
-t.test('a look that a server in trouble spoils is as if nobody had looked', async t => {
+t.test('a repeated read that fails with server errors is ignored', async t => {
   const checks = { 'service/young': check(Service, '2026-01-01T11:59:50Z'), 'service/old': low(Service) };
   const { verdicts, end, steps } = await limited(checks, { on: Service.id, atLook: 2, passes: true });
   t.same(verdicts, { 'service/old': 'fail', 'service/young': 'fail' });
@@ -125,7 +125,7 @@ t.test('a look that a server in trouble spoils is as if nobody had looked', asyn
   t.ok(steps.filter(step => step === 'sleep').length > 1, 'it looked once more');
 });
 
-t.test('the limit stands still while young problems are waited for', async t => {
+t.test('the time limit is paused during the wait for young problems', async t => {
   const checks = { 'service/young': check(Service, '2026-01-01T11:59:50Z') };
   const { verdicts, steps } = await limited(checks, { on: 'none', atLook: 1 });
   t.same(verdicts, { 'service/young': 'fail' });

@@ -172,7 +172,7 @@ const misbehaviours: Record<string, { check: AnyCheck; says: RegExp; findings?: 
   'sorts a list in place': { check: examining((_, { list }) => list(Pod).push({})), says: /not extensible/ },
   'reports a message that it does not have': {
     check: examining((_, { report }) => report('toString', {})),
-    says: /none of its messages/,
+    says: /not one of its messages/,
   },
   'reports without the data of the message': {
     check: examining((_, { report }) => report('bad', {})),
@@ -189,7 +189,7 @@ const misbehaviours: Record<string, { check: AnyCheck; says: RegExp; findings?: 
 };
 
 for (const [what, { check, says, findings = 0 }] of Object.entries(misbehaviours))
-  t.test(`a check that ${what} ends as error, and its neighbours do not notice`, async t => {
+  t.test(`a check that ${what} has the verdict error, and other checks are not affected`, async t => {
     const exitCode = process.exitCode;
     const results = await judge({ 'service/a': check, 'service/z': neighbour });
     t.equal(process.exitCode, exitCode);
@@ -199,7 +199,7 @@ for (const [what, { check, says, findings = 0 }] of Object.entries(misbehaviours
     t.equal(JSON.stringify(results['service/z']), alone);
   });
 
-t.test('an erroneous check that matters is never exit 0', async t => {
+t.test('an error in a check at or above the threshold never gives exit code 0', async t => {
   const { exit } = await judge({
     'service/a': examining(() => {
       throw new Error('x');
@@ -208,7 +208,7 @@ t.test('an erroneous check that matters is never exit 0', async t => {
   t.equal(exit, 3);
 });
 
-t.test('reading what is not declared is an error, also where it is there, and where a fact does it', async t => {
+t.test('reading an undeclared resource is an error, even if it was listed, and also in a fact', async t => {
   const undeclared = examining((_, { list }) => list(Pod), { reads: [] });
   const byFact = examining((_, { derive }) => derive(({ list }: any) => list(Pod)), { reads: [] });
   const results = await judge({ 'service/a': undeclared, 'service/b': byFact, 'service/z': neighbour });
@@ -216,7 +216,7 @@ t.test('reading what is not declared is an error, also where it is there, and wh
     t.match(results[id]?.error?.message, /v1\/Pod is read and not declared; add Pod to `reads`/);
 });
 
-t.test('a fact is computed once, however many ask', async t => {
+t.test('a fact is computed once for any number of checks', async t => {
   let computed = 0;
   const fact = ({ list }: any): number => {
     computed++;
@@ -228,13 +228,13 @@ t.test('a fact is computed once, however many ask', async t => {
   t.equal(results['service/b']?.findings.length, 2);
 });
 
-t.test('what a check skips is counted by reason, and skipping everything is not a pass', async t => {
+t.test('skipped subjects are counted by reason, and skipping everything is not a pass', async t => {
   const results = await judge({ 'service/a': examining((_, { skip }) => skip('is not interesting')) });
   t.equal(results['service/a']?.verdict, 'not-applicable');
   t.same(results['service/a']?.skipped, [{ reason: 'is not interesting', count: 2 }]);
 });
 
-t.test('what only decorates a finding decides nothing, also where it cannot be seen or throws', async t => {
+t.test('supplementary evidence never changes the verdict, even if it has a gap or throws', async t => {
   const decorated = (evidence: (subject: any, reader: any) => readonly string[]): AnyCheck =>
     examining((_, { report }) => report('bad', { why: 'it is' }), { reads: [], enriches: [Pod], evidence });
   const results = await judge({ 'service/a': decorated((_, { list }) => [`${list(Pod).length} Pods`]) });

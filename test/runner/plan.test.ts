@@ -41,13 +41,13 @@ const select = (selection: Partial<Selection>) => {
   };
 };
 
-t.test('the profile selects, and what it leaves out is named with its reason', async t => {
+t.test('the profile selects checks, and unselected checks are named with the reason', async t => {
   const { ids, reason } = select({ profile: 'platform' });
   t.same(ids, ['dns/expected', 'node/a']);
   t.match(reason('service/a'), /belongs to profile workloads/);
 });
 
-t.test('naming a check takes it whatever its profile; a glob takes a layer; a plugin has its prefix', async t => {
+t.test('a named check runs in any profile, a glob selects a layer, and plugin checks have a prefix', async t => {
   t.same(select({ checks: ['service/a'], profile: 'platform' }).ids, ['service/a']);
   t.same(select({ checks: ['service/*', 'acme:*/*'] }).ids, ['acme:storage/x', 'service/a', 'service/b']);
   t.match(select({ skip: ['service/*'] }).reason('service/b'), /--skip/);
@@ -57,7 +57,7 @@ t.test('naming a check takes it whatever its profile; a glob takes a layer; a pl
   });
 });
 
-t.test('resources are read once, and Nodes always: a run needs a Ready one', async t => {
+t.test('each resource is read once, and Nodes are always read', async t => {
   t.same(
     select({ checks: ['service/*'] }).resources.map(({ id }) => id),
     ['v1/Node', 'v1/Pod', 'v1/Service'],
@@ -65,7 +65,7 @@ t.test('resources are read once, and Nodes always: a run needs a Ready one', asy
   t.same([...select({ checks: ['service/a'] }).keeps], ['ConfigMap a/b data.c']);
 });
 
-t.test('a check whose decisive document may not be read is not selected, by name', async t => {
+t.test('a check is not selected if a required document is not allowed, and the reason is given', async t => {
   t.ok(select({}).ids.includes('dns/logs'), 'logs may be read unless they are denied');
   const denied = select({ allowed: new Set(['api']) });
   t.notOk(denied.ids.includes('dns/logs'));
@@ -110,7 +110,7 @@ t.test('Secrets are never read unless that is allowed, whatever a plugin calls t
   t.same(needs(check({ subject: foreign })), ['api']);
 });
 
-t.test('-n leaves out what lies outside the namespaces', async t => {
+t.test('-n leaves out checks that examine nothing in the namespaces', async t => {
   const { ids, reason } = select({ namespaces: ['shop'] });
   t.same(ids, ['acme:storage/x', 'dns/logs', 'service/a', 'service/b']);
   t.match(reason('node/a'), /no object in the namespaces/);
@@ -118,18 +118,18 @@ t.test('-n leaves out what lies outside the namespaces', async t => {
   t.ok(select({ namespaces: ['kube-system'] }).ids.includes('dns/expected'));
 });
 
-t.test('an unknown check is refused with the nearest one, and so is a selection of nothing', async t => {
+t.test('an unknown check is refused with the nearest id, and an empty selection is refused', async t => {
   t.throws(() => select({ checks: ['servce/a'] }), { code: 'ERR_CHECK_UNKNOWN', message: /nearest is service\/a/ });
   t.throws(() => select({ skip: ['servce/a'] }), { code: 'ERR_CHECK_UNKNOWN' });
   t.throws(() => select({ skip: ['*/*'] }), { code: 'ERR_NOTHING_SELECTED', message: /6 skipped by --skip/ });
 });
 
-t.test('two checks of one id, and a plugin of another generation, are refused by name', async t => {
+t.test('duplicate check ids and a plugin for another SDK generation are refused by name', async t => {
   t.throws(() => register([acme, acme]), { code: 'ERR_PLUGIN_DUPLICATE', message: /acme:storage\/x/ });
   t.throws(() => register([{ ...acme, sdk: 2 as 1 }]), { code: 'ERR_PLUGIN_GENERATION', message: /sdk 2/ });
 });
 
-t.test('every check is in exactly one part, with all of its layer', async t => {
+t.test('every check is in exactly one shard, together with its layer', async t => {
   const whole = select({}).ids;
   const parts = [1, 2, 3].map(index => select({ shard: { index, of: 3 } }));
   t.same(parts.flatMap(({ ids }) => ids).toSorted(), whole.toSorted());
@@ -143,5 +143,5 @@ t.test('every check is in exactly one part, with all of its layer', async t => {
     parts[0]?.notSelected.map(({ reason }) => reason),
     [/^runs in part [23] of 3$/],
   );
-  t.throws(() => select({ shard: { index: 1, of: 9 } }), { code: 'ERR_USAGE', message: /layer stays whole/ });
+  t.throws(() => select({ shard: { index: 1, of: 9 } }), { code: 'ERR_USAGE', message: /layer cannot be split/ });
 });

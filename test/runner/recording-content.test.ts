@@ -15,7 +15,7 @@ const Backup = defineResource<unknown>()({
   custom: true,
 });
 
-t.test('every built-in resource, and what the plan reads beside, each once', async t => {
+t.test('a recording has every built-in resource and the other resources of the plan, each once', async t => {
   const ids = resourcesToRecord({ resources: [Node, Backup, Event], allowed }).map(({ id }) => id);
   const all = Object.values<unknown>(builtin).filter(isResource);
   t.ok(all.length > 10);
@@ -24,10 +24,10 @@ t.test('every built-in resource, and what the plan reads beside, each once', asy
   t.same(ids, [...new Set(ids)].toSorted());
 });
 
-t.test('what may not be read is not recorded', async t => {
+t.test('resources that are not allowed are not recorded', async t => {
   t.same(resourcesToRecord({ resources: [], allowed: new Set() }), []);
 });
 
-t.test('the facts of the cluster belong to every recording, whether a check wants them today or not', async t => {
+t.test('every recording has the documents about the cluster, even if no check reads them', async t => {
   t.ok(resourcesToRecord({ resources: [], allowed }).some(({ id }) => id === Cluster.id));
 });

@@ -18,7 +18,7 @@ const program = `
     await setImmediate();
   }`;
 
-t.test('no signal is lost between batches, and none ends the process', async t => {
+t.test('no signal is lost between batches, and no signal kills the process', async t => {
   const child = spawn(process.execPath, ['--input-type=module', '-e', program], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });

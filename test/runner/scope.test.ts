@@ -2,7 +2,7 @@ import t from 'tap';
 import { matches } from '../../src/resources/matches.ts';
 import { parseSelector, scopeOf } from '../../src/runner/scope.ts';
 
-t.test('a selector selects what it selects for kubectl', t => {
+t.test('a label selector selects the same objects as in kubectl', t => {
   const labels = { app: 'cart', tier: 'front', 'app.kubernetes.io/name': 'cart' };
   const selects = (text: string): boolean | undefined => {
     const selector = parseSelector(text);

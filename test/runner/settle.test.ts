@@ -126,20 +126,20 @@ const judge = (
     options,
   );
 
-t.test('young and broken is neither pass nor fail until its grace is over; then it counts', async t => {
+t.test('a young problem is neither pass nor fail until its grace expires', async t => {
   const { verdict, exit, seconds, waits } = await judge(() => ({ bad: true, since: at(-2) }));
   t.same([verdict, exit], ['fail', 1]);
   t.ok(seconds > 58 && seconds < 75, `it waited ${seconds} s`);
   t.match(waits[0], { unsettled: 1, until: at(600), on: ['Service shop/a: is bad'] });
 });
 
-t.test('what clears in time passes, and is noticed before the grace is over', async t => {
+t.test('a problem that clears in time passes before its grace expires', async t => {
   const { verdict, exit, seconds } = await judge(s => (s < 20 ? { bad: true, since: at(-2) } : {}));
   t.same([verdict, exit], ['pass', 0]);
   t.ok(seconds < 40, `it waited ${seconds} s`);
 });
 
-t.test('what comes back begins anew, and is not as old as it was', async t => {
+t.test('the age of a recurring problem starts again', async t => {
   const { verdict, exit } = await judge(s => (s > 20 && s < 40 ? {} : { bad: true }), { settle: 75 });
   t.same([verdict, exit], ['pass', 0], 'it had cleared when it was looked at');
   const flapping = await live(
@@ -156,13 +156,13 @@ t.test('what comes back begins anew, and is not as old as it was', async t => {
   t.same([flapping.verdict, flapping.exit], ['inconclusive', 3], 'seen for 35 s of 60');
 });
 
-t.test('an old problem counts at once, without another look', async t => {
+t.test('an old problem counts at once, without a second read', async t => {
   const { verdict, waits, listed } = await judge(() => ({ bad: true, since: at(-3600) }));
   t.same([verdict, waits.length], ['fail', 0]);
   t.same(listed, ['nodes at 0', 'services at 0']);
 });
 
-t.test('a finding that nothing dates is as old as the run has seen it', async t => {
+t.test('a finding without a start time is as old as its first observation', async t => {
   const { verdict, seconds } = await judge(() => ({ bad: true }));
   t.equal(verdict, 'fail');
   t.ok(seconds > 60 && seconds < 80, `it waited ${seconds} s`);
@@ -170,24 +170,21 @@ t.test('a finding that nothing dates is as old as the run has seen it', async t 
   t.equal(cleared.verdict, 'pass');
 });
 
-t.test(
-  'without a grace, a finding that nothing dates or that is younger than the run counts when it is seen twice',
-  async t => {
-    const none = { check: { grace: '0s' } } as const;
-    for (const since of [undefined, at(0), at(5)]) {
-      const lasting = await judge(() => ({ bad: true, since }), none);
-      t.same([lasting.verdict, lasting.waits.length], ['fail', 1], String(since));
-      const passing = await judge(s => (s === 0 ? { bad: true, since } : {}), none);
-      t.same([passing.verdict, passing.exit], ['pass', 0], `${since}: two lists of different moments`);
-    }
-    const dated = await judge(() => ({ bad: true, since: at(-1) }), none);
-    t.same([dated.verdict, dated.waits.length], ['fail', 0], 'it was there before the run');
-    const once = await judge(() => ({ bad: true }), { ...none, settle: 0 });
-    t.same([once.verdict, once.waits.length], ['fail', 0], '--settle 0s is one look');
-  },
-);
+t.test('without a grace, an undated or very young finding counts when it is seen twice', async t => {
+  const none = { check: { grace: '0s' } } as const;
+  for (const since of [undefined, at(0), at(5)]) {
+    const lasting = await judge(() => ({ bad: true, since }), none);
+    t.same([lasting.verdict, lasting.waits.length], ['fail', 1], String(since));
+    const passing = await judge(s => (s === 0 ? { bad: true, since } : {}), none);
+    t.same([passing.verdict, passing.exit], ['pass', 0], `${since}: two lists of different moments`);
+  }
+  const dated = await judge(() => ({ bad: true, since: at(-1) }), none);
+  t.same([dated.verdict, dated.waits.length], ['fail', 0], 'it was there before the run');
+  const once = await judge(() => ({ bad: true }), { ...none, settle: 0 });
+  t.same([once.verdict, once.waits.length], ['fail', 0], '--settle 0s is one look');
+});
 
-t.test('when the time is up, what has not settled is inconclusive', async t => {
+t.test('when the settle time expires, unsettled findings are inconclusive', async t => {
   const { verdict, exit, seconds, end } = await judge(() => ({ bad: true, since: at(-2) }), { settle: 30 });
   t.same([verdict, exit, seconds], ['inconclusive', 3, 30]);
   t.match(end.reasons, ['1 check of severity high or worse could not be decided']);
@@ -195,7 +192,7 @@ t.test('when the time is up, what has not settled is inconclusive', async t => {
   t.same([once.verdict, once.exit, once.seconds], ['inconclusive', 3, 0]);
 });
 
-t.test('a finding that blocks for good ends the run, unless a young problem explains the finding', async t => {
+t.test('a settled blocking finding ends the run, unless a young problem explains the finding', async t => {
   const old = { bad: true, since: at(-3600) };
   const young = { bad: true, since: at(-2) };
   const both = (more: Partial<AnyCheck>, node: RawObject = readyNode) =>
@@ -239,7 +236,7 @@ t.test('a finding that blocks for good ends the run, unless a young problem expl
   t.ok(explained.seconds > 370, `the cause may pass, and its effect with it: ${explained.seconds}s`);
 });
 
-t.test('nobody waits for what cannot settle in time and would not block', async t => {
+t.test('a run does not wait for a finding that cannot settle in time and would not block', async t => {
   const young = () => ({ bad: true, since: at(-2) });
   const medium = await judge(young, { settle: 30, check: { severity: 'medium' } });
   t.same([medium.verdict, medium.exit, medium.seconds], ['inconclusive', 0, 0]);
@@ -249,12 +246,12 @@ t.test('nobody waits for what cannot settle in time and would not block', async 
   t.same([high.exit, high.seconds], [3, 30], 'what blocks may clear by then');
 });
 
-t.test('--grace caps what is waited for', async t => {
+t.test('--grace caps the wait', async t => {
   const { verdict, seconds } = await judge(() => ({ bad: true, since: at(-2) }), { grace: 0 });
   t.same([verdict, seconds], ['fail', 0]);
 });
 
-t.test('only what the undecided checks rest on is read again', async t => {
+t.test('only the evidence of undecided checks is read again', async t => {
   const maps = check({ subject: ConfigMap, examine: () => {} });
   const { listed, waits } = await live({ 'service/x': check(), 'config/y': maps }, () => ({
     objects: [
@@ -270,7 +267,7 @@ t.test('only what the undecided checks rest on is read again', async t => {
   );
 });
 
-t.test('documents that an undecided check reads are read again, and what they say then decides', async t => {
+t.test('documents of an undecided check are read again, and their new content decides', async t => {
   const examine: AnyCheck['examine'] = (_, { read, report }) => {
     if ((read as (document: unknown, key: unknown) => unknown)(Answer, { n: 1 }) === 'bad') report('bad', {});
   };
@@ -285,7 +282,7 @@ t.test('documents that an undecided check reads are read again, and what they sa
   t.equal((await logs(() => 'bad')).verdict, 'fail');
 });
 
-t.test('a state in passing that does not decide gets one more look, and only one', async t => {
+t.test('an undecided transient state is read again exactly once', async t => {
   const examine: AnyCheck['examine'] = (subject, { cannotTell }) => {
     if ((subject as { spec: { bad?: boolean } }).spec.bad) cannotTell('it is being restarted');
   };
@@ -295,7 +292,7 @@ t.test('a state in passing that does not decide gets one more look, and only one
   t.same([lasting.verdict, lasting.exit, lasting.waits.length], ['inconclusive', 3, 1]);
 });
 
-t.test('what says when it can be decided is waited for until then, and no longer', async t => {
+t.test('a run waits for an undecided subject until its stated time, and no longer', async t => {
   const examine: AnyCheck['examine'] = (subject, { cannotTell, older, report }) => {
     const { since = '', bad } = (subject as { spec: { since?: string; bad?: boolean } }).spec;
     if (!older(since, '30s')) cannotTell('it has just started', { since, grace: '30s' });
@@ -310,7 +307,7 @@ t.test('what says when it can be decided is waited for until then, and no longer
   t.same([short.verdict, short.waits.length], ['inconclusive', 1], 'it cannot be decided in time: one look more');
 });
 
-t.test('an age that reaches its limit while the evidence is read is looked at again, as often as it takes', async t => {
+t.test('an age that crosses its threshold during a read is examined again until it is decided', async t => {
   const examine: AnyCheck['examine'] = (subject, { older, report }) => {
     const { since = '' } = (subject as { spec: { since?: string } }).spec;
     if (older(since, '30s')) report('bad', {}, { since, grace: 0 });
@@ -324,14 +321,14 @@ t.test('an age that reaches its limit while the evidence is read is looked at ag
   t.same([late.verdict, late.exit], ['inconclusive', 3], 'no time is left to look again');
 });
 
-t.test('a signal while it waits: what is known is reported as it was seen last', async t => {
+t.test('a signal during the wait reports the last results', async t => {
   const { verdict, exit, end, seconds } = await judge(() => ({ bad: true, since: at(-2) }), { interruptAt: 10 });
   t.same([verdict, exit, end.interrupted], ['inconclusive', 130, true]);
   t.ok(seconds < 30);
   t.match(end.reasons[0], /interrupted/);
 });
 
-t.test('a check that throws is not waited for', async t => {
+t.test('a run does not wait for a check that throws', async t => {
   const examine: AnyCheck['examine'] = (_, { report }) => {
     report('bad', {});
     throw new Error('a mistake');
@@ -340,7 +337,7 @@ t.test('a check that throws is not waited for', async t => {
   t.same([verdict, waits.length], ['error', 0]);
 });
 
-t.test('a server that sends no time: nothing can be old enough, and that is not a pass', async t => {
+t.test('if the server sends no time, no finding settles and the check does not pass', async t => {
   let seconds = 0;
   const source: Source = {
     kind: 'live',

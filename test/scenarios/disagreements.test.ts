@@ -109,7 +109,7 @@ for (const [name, scenario, seen, pattern] of wrong)
     );
   });
 
-t.test('what may come about or not is let pass, whatever its object', async t => {
+t.test('an optional finding is accepted on any object', async t => {
   const more = result('node/lease-stale', finding('c', 'w', 'old', 'Node'));
   const seen = { results: [root, effect, more], causes: [cause('a', 'b'), cause('c')] };
   t.same(disagreements({ fails, mayFail: { 'node/lease-stale': 'a reason' } }, 'kind', seen), []);
@@ -128,7 +128,7 @@ t.test('<worker> is the Node of that name', async t => {
   t.not(disagreements(scenario, 'prod', seen).length, 0);
 });
 
-t.test('a cause of its own is let stand apart where that is said', async t => {
+t.test('a finding that is declared as a separate cause is accepted', async t => {
   const apart = {
     ...fails,
     'service/no-ready-endpoints': [{ on: 'Service shop/cart', message: 'noEndpoint', apart: true as const }],
@@ -136,7 +136,7 @@ t.test('a cause of its own is let stand apart where that is said', async t => {
   t.same(disagreements({ fails: apart }, 'kind', { ...asExpected, causes: [cause('a'), cause('b')] }), []);
 });
 
-t.test('healthy is: nothing found, nothing that could not be told', async t => {
+t.test('a healthy cluster has no findings and no inconclusive checks', async t => {
   t.same(
     unhealthy({ results: [result('node/not-ready'), { ...result('node/lease-stale'), verdict: 'not-applicable' }] }),
     [],
@@ -151,7 +151,7 @@ t.test('healthy is: nothing found, nothing that could not be told', async t => {
   ]);
 });
 
-t.test('a star stands for what the cluster makes up, and for nothing else', async t => {
+t.test('a star matches only generated parts of a name', async t => {
   const pending = (name: string): any => ({
     results: [result('access/csr-pending', finding('f', name, 'pending', 'Node'))],
     causes: [cause('f')],
@@ -162,7 +162,7 @@ t.test('a star stands for what the cluster makes up, and for nothing else', asyn
     t.match(disagreements(named(on), 'kind', pending('csr-x7k2p')), [/^not found/], on);
 });
 
-t.test('one of several messages is enough, and none of them is missed as any other', async t => {
+t.test('one of several alternative messages is enough, and at least one is required', async t => {
   const one = (...message: readonly string[]) => ({
     'service/selector-matches-no-pods': [{ on: 'Service shop/cart', message }],
   });

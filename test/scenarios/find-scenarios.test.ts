@@ -7,7 +7,7 @@ import { findScenarios, reasonsForNoScenario } from '../../src/scenarios/find-sc
 const bundle = await loadBundle({ config: false });
 const scenarios = await findScenarios(bundle.plugins);
 
-t.test('every check is proven by a fault for real, or says why it is not', async t => {
+t.test('every check is proven by a real fault, or gives a reason', async t => {
   const reasons = await reasonsForNoScenario(bundle);
   const proven = new Set(scenarios.flatMap(({ scenario }) => Object.keys(scenario.fails)));
   for (const { id } of bundle.registered) {
@@ -18,7 +18,7 @@ t.test('every check is proven by a fault for real, or says why it is not', async
     t.ok(reason.length >= 40, `${id}: a reason that convinces: ${reason}`);
 });
 
-t.test('what a scenario names exists', async t => {
+t.test('every check and message that a scenario names exists', async t => {
   const messages = new Map(bundle.registered.map(({ id, check }) => [id, Object.keys(check.messages)]));
   for (const { name, scenario } of scenarios) {
     t.not(Object.keys(scenario.fails).length, 0, `${name} names what fails`);
@@ -36,7 +36,7 @@ t.test('what a scenario names exists', async t => {
   }
 });
 
-t.test('scenarios of a plugin lie in its package, or beside its folder of checks', async t => {
+t.test('scenarios of a plugin are found in its package, or beside its folder of checks', async t => {
   const folder = t.testdir({
     clusters: {
       scenarios: {
@@ -97,14 +97,14 @@ export default {
   }
 });
 
-t.test('what is no scenario is refused by its place', async t => {
+t.test('an invalid scenario is refused with its path', async t => {
   const cases: readonly [string, Record<string, string>, RegExp][] = [
-    ['empty', {}, /there is no scenario\.ts in it/],
+    ['empty', {}, /the folder contains no scenario\.ts/],
     ['nothing-exported', { 'scenario.ts': 'export const a = 1;' }, /expected defineScenario/],
     ['syntax', { 'scenario.ts': 'export default {' }, /scenario\.ts: /],
-    ['breaks-nothing', { 'scenario.ts': scenarioOf('a/b') }, /it breaks nothing/],
-    ['repairs-nothing', { 'scenario.ts': scenarioOf('a/b', 'fault: async () => {}') }, /it repairs nothing/],
-    ['Bad_Name', { 'scenario.ts': scenarioOf('a/b'), 'fault.yaml': 'kind: Pod' }, /its name is that of a namespace/],
+    ['breaks-nothing', { 'scenario.ts': scenarioOf('a/b') }, /the scenario has no fault/],
+    ['repairs-nothing', { 'scenario.ts': scenarioOf('a/b', 'fault: async () => {}') }, /the scenario has no repair/],
+    ['Bad_Name', { 'scenario.ts': scenarioOf('a/b'), 'fault.yaml': 'kind: Pod' }, /must be a valid namespace name/],
   ];
   for (const [name, files, pattern] of cases) {
     const root = t.testdir({});

@@ -62,7 +62,7 @@ function world(
   return { calls, state, run, breaks, mends };
 }
 
-t.test('healthy, broken, repaired: it went as it has to', async t => {
+t.test('a scenario passes if the cluster is healthy, then broken, then repaired', async t => {
   const { run, breaks, mends, state } = world(t);
   const outcome = await run({ fault: breaks, repair: mends });
   t.notOk(outcome.failed);
@@ -72,7 +72,7 @@ t.test('healthy, broken, repaired: it went as it has to', async t => {
   t.same(state.earlier, [undefined, 1, 1], 'what was healthy is the history of what came after');
 });
 
-t.test('what goes otherwise says in which phase and what was there', async t => {
+t.test('a failed scenario reports its phase and the findings', async t => {
   const cases: readonly [string, any, (w: any) => Partial<Scenario>, string, RegExp][] = [
     [
       'a fault that breaks nothing',
@@ -110,11 +110,11 @@ t.test('what goes otherwise says in which phase and what was there', async t => 
       /a step of fault failed: no such file/,
     ],
     [
-      'a cluster that cannot be judged',
+      'a cluster that cannot be examined',
       { blind: true },
       w => ({ fault: w.breaks, repair: w.mends }),
       'healthy',
-      /could not be judged: connection refused/,
+      /could not be examined: connection refused/,
     ],
   ];
   for (const [title, options, scenario, phase, problem] of cases) {
@@ -125,7 +125,7 @@ t.test('what goes otherwise says in which phase and what was there', async t => 
   }
 });
 
-t.test('a cluster that stays is repaired also where the fault was not found; of any other nothing stays', async t => {
+t.test('an existing cluster is repaired even if the fault was not found, and a temporary cluster is not', async t => {
   for (const isKept of [true, false]) {
     const w = world(t, { never: true });
     await w.run({ fault: w.breaks, repair: w.mends }, {}, { isKept });
@@ -133,14 +133,14 @@ t.test('a cluster that stays is repaired also where the fault was not found; of 
   }
 });
 
-t.test('if a cluster that stays is not healthy after the first step, the repair undoes that step', async t => {
+t.test('if an existing cluster is not healthy after the first step, the repair undoes that step', async t => {
   const w = world(t);
   const { failed } = await w.run({ healthy: w.breaks, fault: w.breaks, repair: w.mends }, {}, { isKept: true });
   t.equal(failed?.phase, 'healthy');
   t.notOk(w.state.broken);
 });
 
-t.test('a signal cuts a repair off, unless the cluster stays', async t => {
+t.test('a signal interrupts a repair only on a temporary cluster', async t => {
   for (const isKept of [true, false]) {
     const w = world(t);
     const signal = new AbortController();
@@ -159,27 +159,31 @@ t.test('a signal cuts a repair off, unless the cluster stays', async t => {
   }
 });
 
-t.test('manifests: applied in the namespace of the scenario, and undone by what only the fault has', async t => {
-  const w = world(t);
-  const healthy = 'kind: Service\nmetadata: { name: cart }\nspec: { a: 1 }\n';
-  const fault = 'kind: Service\nmetadata: { name: cart }\nspec: { a: 2 }\n---\nkind: Pod\nmetadata: { name: extra }\n';
-  // The manifests break it: the repair without a step takes back what they did.
-  const outcome = await w.run({ fault: w.breaks }, { healthy, fault });
-  t.equal(outcome.failed?.phase, 'repair', 'nothing mends it in this world');
-  t.match(w.calls, [
-    'kubectl get namespaces -o jsonpath={.items[*].status.phase}',
-    'kubectl get namespace it --ignore-not-found -o jsonpath={.status.phase}',
-    'kubectl create namespace it',
-    'kubectl get serviceaccount default',
-    `kubectl apply -f - < ${healthy.trim()}`,
-    `kubectl apply -f - < ${fault.trim()}`,
-    /^kubectl delete -f - --ignore-not-found --timeout=60s < \{"kind":"Pod"/,
-    `kubectl apply -f - < ${healthy.trim()}`,
-    'kubectl delete namespace it --ignore-not-found --wait=false',
-  ]);
-});
+t.test(
+  'manifests are applied in the namespace of the scenario, and the repair deletes the objects of the fault',
+  async t => {
+    const w = world(t);
+    const healthy = 'kind: Service\nmetadata: { name: cart }\nspec: { a: 1 }\n';
+    const fault =
+      'kind: Service\nmetadata: { name: cart }\nspec: { a: 2 }\n---\nkind: Pod\nmetadata: { name: extra }\n';
+    // The manifests break it: the repair without a step takes back what they did.
+    const outcome = await w.run({ fault: w.breaks }, { healthy, fault });
+    t.equal(outcome.failed?.phase, 'repair', 'nothing mends it in this world');
+    t.match(w.calls, [
+      'kubectl get namespaces -o jsonpath={.items[*].status.phase}',
+      'kubectl get namespace it --ignore-not-found -o jsonpath={.status.phase}',
+      'kubectl create namespace it',
+      'kubectl get serviceaccount default',
+      `kubectl apply -f - < ${healthy.trim()}`,
+      `kubectl apply -f - < ${fault.trim()}`,
+      /^kubectl delete -f - --ignore-not-found --timeout=60s < \{"kind":"Pod"/,
+      `kubectl apply -f - < ${healthy.trim()}`,
+      'kubectl delete namespace it --ignore-not-found --wait=false',
+    ]);
+  },
+);
 
-t.test('what another scenario left has to be gone first: it would be stuck on a Node that is stopped', async t => {
+t.test('a scenario waits until the namespaces of earlier scenarios are deleted', async t => {
   const w = world(t, { ending: 1 });
   await w.run({ fault: w.breaks, repair: w.mends });
   t.equal(w.calls.filter((call: string) => call.startsWith('kubectl get namespaces ')).length, 2);

@@ -77,7 +77,7 @@ function machine(t: Test, { refuses = '', meet = 0 } = {}): any {
   return { made, run, scenario, there, most: () => most };
 }
 
-t.test('scenarios share a cluster of their definition', async t => {
+t.test('scenarios with the same cluster definition share a cluster', async t => {
   const { run, scenario, made, there } = machine(t);
   const ran = await run([scenario('a'), scenario('b', 'one-node'), scenario('c')]);
   t.same(ran, ['✔ b v1 c1', '✔ a v1 c2', '✔ c v1 c2']);
@@ -91,36 +91,36 @@ t.test('a cluster that was not left healthy is not used again', async t => {
   t.same(ran, ['✘ a-unrepaired v1 c1']);
 });
 
-t.test('what goes wrong takes a new cluster for the next', async t => {
+t.test('after a failed scenario, the next scenario gets a new cluster', async t => {
   const { run, scenario, made } = machine(t);
   t.same(await run([scenario('a-unbroken'), scenario('b')]), ['✘ a-unbroken v1 c1', '✔ b v1 c2']);
   t.equal(made.length, 2);
 });
 
-t.test('what a signal cuts off went neither well nor badly, and is not counted', async t => {
+t.test('an interrupted scenario neither passes nor fails, and is not counted', async t => {
   const { run, scenario, there } = machine(t);
   t.same(await run([scenario('a'), scenario('b-interrupted'), scenario('c')]), ['✔ a v1 c1']);
   t.equal(there.size, 0);
 });
 
-t.test('each on each image, and as often as is asked for', async t => {
+t.test('each scenario runs on each image, as often as requested', async t => {
   const { run, scenario } = machine(t);
   const ran = await run([scenario('a'), scenario('b')], { images: ['v1', 'v2'], repeat: 2 });
   t.same(ran, ['✔ a v1 c1', '✔ b v1 c1', '✔ a v1 c1', '✔ b v1 c1', '✔ a v2 c2', '✔ b v2 c2', '✔ a v2 c2', '✔ b v2 c2']);
 });
 
-t.test('no more clusters at a time than jobs', async t => {
+t.test('the number of parallel clusters is at most the number of jobs', async t => {
   const { run, scenario, most } = machine(t, { meet: 2 });
   await run([scenario('a', 'one-node'), scenario('b'), scenario('c', 'three-control-planes')], { jobs: 2 });
   t.equal(most(), 2);
 });
 
-t.test('a cluster that cannot be made is a scenario that did not go as it has to', async t => {
+t.test('a scenario fails if its cluster cannot be created', async t => {
   const { run, scenario } = machine(t, { refuses: 'v9' });
   t.same(await run([scenario('a')], { images: ['v9', 'v1'] }), ['✘ a v9 ', '✔ a v1 c1']);
 });
 
-t.test('a cluster that is there is used for all, whatever their definitions', async t => {
+t.test('an existing cluster is used for all scenarios, whatever their definitions', async t => {
   const { run, scenario, made } = machine(t);
   const existing = { name: 'dev', kubeconfig: '/nowhere', context: 'kind-dev' };
   t.same(await run([scenario('a-unbroken'), scenario('b', 'one-node')], { existing }), [
@@ -130,7 +130,7 @@ t.test('a cluster that is there is used for all, whatever their definitions', as
   t.same(made, []);
 });
 
-t.test('those that stay in their namespace run at the same time, none of them twice, and all others alone', async t => {
+t.test('namespaced scenarios run in parallel without duplicates, and other scenarios run alone', async t => {
   const { run, scenario } = machine(t);
   const running = new Set<string>();
   const met = new Set<string>();

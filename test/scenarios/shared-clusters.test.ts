@@ -15,7 +15,7 @@ const result = (id: string, more: object): any => ({
 const service = (namespace: string, name = 'cart') => ({ kind: 'Service', namespace, name });
 const others = new Set(['theirs']);
 
-t.test('what is found in the namespaces of others is theirs, and all else still counts', async t => {
+t.test('findings in the namespaces of other scenarios are ignored, and all other findings count', async t => {
   const look = {
     results: [
       result('service/a', { findings: [finding('1', service('theirs')), finding('2', service('mine'))] }),
@@ -49,7 +49,7 @@ t.test('what is found in the namespaces of others is theirs, and all else still 
   );
 });
 
-t.test('a finding that follows from a fault of somebody else has not come about as it has to', async t => {
+t.test('a finding that the fault of another scenario caused does not count as expected', async t => {
   const results = [result('service/a', { findings: [finding('1', service('theirs')), finding('2', service('mine'))] })];
   const causes: any = [{ finding: '1', explains: [{ finding: '2' }], possibly: [] }];
   const fails = { 'service/a': [{ on: 'Service mine/cart', message: 'no' }] };
@@ -58,7 +58,7 @@ t.test('a finding that follows from a fault of somebody else has not come about 
   ]);
 });
 
-t.test('at home is who finds everything in his own namespace, by the rules of any run', async t => {
+t.test('a scenario is namespaced if all its findings are in its own namespace under default settings', async t => {
   const is = (on: string, more: object = {}): boolean =>
     staysInNamespace({
       name: 'typo',
@@ -78,7 +78,7 @@ t.test('at home is who finds everything in his own namespace, by the rules of an
     t.notOk(is('Service typo/cart', more), JSON.stringify(more));
 });
 
-t.test('who asks while somebody looks gets the next look: the one under way may be older than what he did', async t => {
+t.test('a request during a read gets the next read, because the current read may be stale', async t => {
   let looks = 0;
   const ends: (() => void)[] = [];
   const look = shareRuns(async (): Promise<any> => {

@@ -8,7 +8,7 @@ const pem = Buffer.from(
 const encoded = (text: string): string => Buffer.from(text).toString('base64');
 const found = { subject: 'CN=webhook-ca', notAfter: '2035-01-01T00:00:00Z' };
 
-t.test('reads what it can and passes over the rest', async t => {
+t.test('valid certificates are read, and other content is skipped', async t => {
   t.same(certificatesIn(encoded(pem)), [found]);
   t.same(certificatesIn(encoded(`# a comment\n${pem}${pem}`)), [found, found], 'a bundle');
   t.same(certificatesIn(encoded(`-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n${pem}`)), [found]);

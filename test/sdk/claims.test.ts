@@ -18,7 +18,7 @@ const pod = (name: string, volumes: object[], namespace = 'shop', phase = 'Runni
 });
 const data = { name: 'data', persistentVolumeClaim: { claimName: 'orders' } };
 
-t.test('the claims of a Pod, with those of ephemeral volumes', async t => {
+t.test('the PersistentVolumeClaims of a Pod include those of ephemeral volumes', async t => {
   const volumes = [data, { name: 'scratch', ephemeral: {} }, { name: 'tmp', emptyDir: {} }];
   t.same(claimsOf(pod('db-0', volumes) as unknown as Pod), [
     { volume: 'data', claim: 'orders' },
@@ -27,7 +27,7 @@ t.test('the claims of a Pod, with those of ephemeral volumes', async t => {
   t.same(claimsOf({ metadata: { name: 'db-0' } } as Pod), []);
 });
 
-t.test('a claim is used by the live Pods of its namespace that name it', async t => {
+t.test('a PersistentVolumeClaim is used by the live Pods of its namespace that name it', async t => {
   const pods = [pod('a', [data]), pod('b', [data]), pod('c', [data], 'other'), pod('d', [data], 'shop', 'Succeeded')];
   const evidence = new EvidenceReader([new Table(collectFixture(pods, Pod, new Set()))]);
   const { of } = claimUsers(evidence.reader as unknown as Reader<typeof Pod>);
@@ -37,7 +37,7 @@ t.test('a claim is used by the live Pods of its namespace that name it', async t
   t.same(users('toString'), []);
 });
 
-t.test('a claim awaits its volume when one should be made', async t => {
+t.test('a PersistentVolumeClaim awaits its volume if a volume should be provisioned', async t => {
   const claim = (rest: object = {}, annotations?: object): PersistentVolumeClaim =>
     ({ metadata: { name: 'orders', annotations }, status: { phase: 'Pending' }, ...rest }) as PersistentVolumeClaim;
   const late = { volumeBindingMode: 'WaitForFirstConsumer' } as StorageClass;

@@ -11,7 +11,7 @@ const pod = (name: string, metadata: Partial<Pod['metadata']> = {}, ready = 'Tru
   status: { phase, conditions: [{ type: 'Ready', status: ready }] },
 });
 
-t.test('the Pods of cluster DNS', async t => {
+t.test('the Pods of the cluster DNS are found', async t => {
   const asked: (Where | undefined)[] = [];
   const pods = [
     pod('a'),

@@ -8,7 +8,7 @@ const pod = (metadata: Partial<Pod['metadata']>): Pod => ({
   metadata: { name: 'x', namespace: 'kube-system', annotations: { 'kubernetes.io/config.mirror': 'a1' }, ...metadata },
 });
 
-t.test('the component of a static Pod', async t => {
+t.test('the component of a static Pod is recognized', async t => {
   t.equal(componentOf(pod({ labels: { component: 'etcd' } })), 'etcd');
   t.equal(componentOf(pod({ name: 'kube-scheduler-cp-1' })), 'kube-scheduler', 'by its name alone');
   t.equal(componentOf(pod({ name: 'kube-scheduler' })), undefined, 'the name of a mirror Pod ends in that of its Node');

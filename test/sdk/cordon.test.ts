@@ -13,13 +13,16 @@ t.test('a Node is cordoned if its spec says so', async t => {
   t.notOk(isCordoned(node({ taints: [{ key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }] })));
 });
 
-t.test('since when is the time of the taint, else of the last write to the spec, else unknown', async t => {
-  const taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
-  const written = [{ owns: ['spec'], time: late }];
-  t.equal(cordonedSince(node({ taints: [{ ...taint, timeAdded: early }] }, written)), early);
-  t.equal(cordonedSince(node({ taints: [{ key: 'dedicated', timeAdded: early }, taint] }, written)), late);
-  t.equal(cordonedSince(node({}, [{ owns: ['status'], time: early }, ...written])), late);
-  t.equal(cordonedSince(node({}, [{ owns: ['status'], time: late }])), undefined, 'nobody is known to own the spec');
-  t.equal(cordonedSince(node({}, [{ owns: ['spec'] }])), undefined);
-  t.equal(cordonedSince(node({})), undefined, 'the creation of the Node is no time of the cordon');
-});
+t.test(
+  'the cordon time comes from the taint, then from the last write to the spec, and is otherwise unknown',
+  async t => {
+    const taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
+    const written = [{ owns: ['spec'], time: late }];
+    t.equal(cordonedSince(node({ taints: [{ ...taint, timeAdded: early }] }, written)), early);
+    t.equal(cordonedSince(node({ taints: [{ key: 'dedicated', timeAdded: early }, taint] }, written)), late);
+    t.equal(cordonedSince(node({}, [{ owns: ['status'], time: early }, ...written])), late);
+    t.equal(cordonedSince(node({}, [{ owns: ['status'], time: late }])), undefined, 'nobody is known to own the spec');
+    t.equal(cordonedSince(node({}, [{ owns: ['spec'] }])), undefined);
+    t.equal(cordonedSince(node({})), undefined, 'the creation of the Node is no time of the cordon');
+  },
+);

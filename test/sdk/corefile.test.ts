@@ -8,7 +8,7 @@ t.test('a zone contains its hosts, with and without a dot at the end', async t =
     t.equal(isInZone('db.cluster.local', zone), false, zone);
 });
 
-t.test('the plugins of a Corefile, with the zones of their server block', async t => {
+t.test('the plugins of a Corefile are parsed with the zones of their server block', async t => {
   const corefile =
     'dns://cluster.local.:53, . {\n  errors # all\n  hosts /etc/hosts {\n    fallthrough "a b"\n  }\n}\n';
   const zones = ['cluster.local', '.'];

@@ -27,14 +27,14 @@ for (const [name, status, settled, message] of cases)
     t.equal(typeof loop === 'object' ? loop.message : loop, message);
   });
 
-t.test('how it ended is not recorded', async t => {
+t.test('a crash loop without a recorded termination state is undecided', async t => {
   t.equal(
     crashLoopOf({ restartCount: 3, state: running }, () => false),
     'unknown',
   );
 });
 
-t.test('a loop is said with its numbers, and begins with the newest crash', async t => {
+t.test('a crash loop has its counts, and begins with the newest crash', async t => {
   t.same(
     crashLoopOf({ name: 'cart', restartCount: 1, state: backOff, lastState: ended(1) }, () => false),
     {

@@ -14,7 +14,7 @@ t.notOk(suits({ nodeSelector: { os: 'windows' } }, {}));
 t.notOk(suits({}, tainted('dedicated')));
 t.ok(suits({ tolerations: [{ operator: 'Exists' }] }, tainted('dedicated')));
 
-t.test('the controller adds tolerations for what may go wrong with a Node', async t => {
+t.test('the DaemonSet controller adds tolerations for Node conditions', async t => {
   for (const name of ['disk-pressure', 'memory-pressure', 'pid-pressure', 'unschedulable'])
     t.ok(suits({}, tainted(`node.kubernetes.io/${name}`)), name);
   for (const name of ['not-ready', 'unreachable']) {

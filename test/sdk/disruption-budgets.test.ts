@@ -52,13 +52,16 @@ const budget = (app: string | undefined, spec: object, status?: object): PodDisr
 
 const names = (of: PodDisruptionBudget) => podsUnder(of, read).map(({ metadata }) => metadata.name);
 
-t.test('a budget covers the live Pods of its selector; an empty one all, and none without one', async t => {
-  t.same(names(budget('web', {})), ['web-new-a', 'web-old-b']);
-  t.equal(names(budget(undefined, { selector: {} })).length, 6);
-  t.same(names(budget(undefined, {})), []);
-});
+t.test(
+  'a PodDisruptionBudget covers the live Pods of its selector: all if it is empty, none if it is missing',
+  async t => {
+    t.same(names(budget('web', {})), ['web-new-a', 'web-old-b']);
+    t.equal(names(budget(undefined, { selector: {} })).length, 6);
+    t.same(names(budget(undefined, {})), []);
+  },
+);
 
-t.test('whether a Pod is covered says the same as which Pods are', async t => {
+t.test('the test for one Pod agrees with the list of covered Pods', async t => {
   const live = podsUnder(budget(undefined, { selector: {} }), read);
   for (const one of [budget('web', {}), budget(undefined, { selector: {} }), budget(undefined, {}), budget('none', {})])
     t.same(
@@ -67,7 +70,7 @@ t.test('whether a Pod is covered says the same as which Pods are', async t => {
     );
 });
 
-t.test('what is wanted is what the controllers want, and not what is there', async t => {
+t.test('the expected number of Pods comes from the controllers, and not from the existing Pods', async t => {
   const allowance = (app: string, spec: object, status?: object) => {
     const of = budget(app, spec, status);
     const { wanted, evictions, limit } = allowanceOf(of, podsUnder(of, read), read);
@@ -90,7 +93,7 @@ t.test('what is wanted is what the controllers want, and not what is there', asy
   t.same(allowance('web', { minAvailable: 3 }, { expectedPods: 4 })[1], 0, 'a status counts where nothing else does');
 });
 
-t.test('the status of a budget as a line', async t => {
+t.test('the status of a PodDisruptionBudget is one line', async t => {
   t.equal(formatBudget(budget('web', {})), 'no status');
   t.equal(
     formatBudget(budget('web', {}, { expectedPods: 1, desiredHealthy: 1 })),

@@ -14,7 +14,7 @@ const slice = (rest: object, metadata: object = {}): EndpointSlice => ({
   ...rest,
 });
 
-t.test('the slices of a Service carry its name and lie in its namespace', async t => {
+t.test('the EndpointSlices of a Service have its name as a label and are in its namespace', async t => {
   const labels = { 'kubernetes.io/service-name': 'cart' };
   const slices = [
     slice({}, { labels }),
@@ -31,7 +31,7 @@ t.test('the slices of a Service carry its name and lie in its namespace', async 
   );
 });
 
-t.test('an endpoint that does not say is ready', async t => {
+t.test('an endpoint without the condition ready is ready', async t => {
   const endpoints = [
     { addresses: ['10.0.0.1'] },
     { addresses: ['10.0.0.2'], conditions: {} },
@@ -42,7 +42,7 @@ t.test('an endpoint that does not say is ready', async t => {
   t.same(readyEndpoints(slice({})), []);
 });
 
-t.test('Service and slice are joined by name and protocol of the port, and never by its number', async t => {
+t.test('a Service and an EndpointSlice are joined by port name and protocol, never by port number', async t => {
   const serving = slice({
     ports: [
       { name: '', port: 8080 },

@@ -5,7 +5,7 @@ import { eventTime, eventTimes } from '../../src/sdk/time.ts';
 const timeOf = (event: object, metadata: object = {}): string | undefined =>
   eventTime({ kind: 'Event', apiVersion: 'v1', metadata: { name: 'e1', ...metadata }, ...event } as Event);
 
-t.test('the newest way to write the time wins', async t => {
+t.test('the newest time field of an event takes precedence', async t => {
   const lastObservedTime = '2026-01-01T11:59:00Z';
   t.equal(timeOf({ series: { lastObservedTime }, lastTimestamp: '2026-01-01T11:00:00Z' }), lastObservedTime);
   t.equal(timeOf({ firstTimestamp: '2026-01-01T10:00:00Z' }), '2026-01-01T10:00:00Z');
@@ -27,7 +27,7 @@ t.test('where the clock of a component is behind, the time of the API server cou
   t.equal(timeOf(seen, { creationTimestamp: '2026-01-01T10:00:00Z' }), seen.lastTimestamp, 'it came back');
 });
 
-t.test('the first time moves with the last', async t => {
+t.test('the first time is shifted together with the last time', async t => {
   const event = {
     kind: 'Event',
     apiVersion: 'v1',

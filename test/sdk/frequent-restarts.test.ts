@@ -17,7 +17,7 @@ const restarts = (status: Status) =>
     time => time >= '2026-01-01T11:00:00Z',
   );
 
-t.test('restarts count if there are many and the last one was lately', async t => {
+t.test('restarts count if there are many and the last restart was recent', async t => {
   const found = { container: 'a', times: '4 times', last: { endedAt: late, exitCode: 1 } };
   t.same(restarts({ restartCount: 4, lastState: ended(late) }), [found]);
   t.same(restarts({ restartCount: 3, lastState: ended(late) }), []);
@@ -26,7 +26,7 @@ t.test('restarts count if there are many and the last one was lately', async t =
   t.same(restarts({ restartCount: 0, lastState: {} }), [], 'it has never ended');
 });
 
-t.test('what is not recorded is not taken for fine', async t => {
+t.test('a missing restart time does not count as healthy', async t => {
   t.same(restarts({ lastState: ended(late) }), [
     { container: 'a', times: 'an unknown number of times', last: { endedAt: late, exitCode: 1 } },
   ]);

@@ -8,17 +8,17 @@ const pod = (metadata: object): Pod =>
 const about = (uid?: string): Event =>
   ({ involvedObject: { kind: 'Pod', name: 'cart-1', ...(uid && { uid }) } }) as Event;
 
-t.test('another Pod of the same name was there before', async t => {
+t.test('an event of an earlier Pod with the same name does not match', async t => {
   t.equal(isAboutPod(about('now'), pod({ uid: 'now' })), true);
   t.equal(isAboutPod(about('before'), pod({ uid: 'now' })), false);
 });
 
-t.test('without an id the name must do', async t => {
+t.test('an event without a uid matches by name', async t => {
   t.equal(isAboutPod(about(), pod({ uid: 'now' })), true);
   t.equal(isAboutPod(about('any'), pod({})), true);
 });
 
-t.test('the kubelet has an id of its own for a static Pod', async t => {
+t.test('an event of a static Pod matches by the uid from the kubelet', async t => {
   const byAnnotation = pod({ uid: 'mirror', annotations: { 'kubernetes.io/config.mirror': 'static' } });
   const byOwner = pod({
     uid: 'mirror',

@@ -11,7 +11,7 @@ t.test('virtual Nodes have a label or a taint of their service', async t => {
   t.ok(isVirtualNode(node({}, [{ key: 'virtual-kubelet.io/provider', value: 'azure', effect: 'NoSchedule' }])));
 });
 
-t.test('others are machines', async t => {
+t.test('other Nodes are not virtual', async t => {
   t.notOk(
     isVirtualNode(node({ 'eks.amazonaws.com/compute-type': 'auto' }, [{ key: 'dedicated', effect: 'NoSchedule' }])),
   );

@@ -1,7 +1,7 @@
 import t from 'tap';
 import { keyedReferences } from '../../src/sdk/references.ts';
 
-t.test('environment: a key each, or the whole object', async t => {
+t.test('environment variables reference one key each, or the whole object', async t => {
   const env = [
     { name: 'MODE', value: 'fast' },
     { name: 'LOG_LEVEL', valueFrom: { configMapKeyRef: { name: 'cart-settings', key: 'log-level' } } },
@@ -28,7 +28,7 @@ t.test('environment: a key each, or the whole object', async t => {
   ]);
 });
 
-t.test('a value of the environment is never touched: it is masked', async t => {
+t.test('the masked value of an environment variable is never read', async t => {
   const masked = Object.defineProperty({ name: 'TOKEN' }, 'value', {
     enumerable: true,
     get: () => t.fail('it was read'),
@@ -36,7 +36,7 @@ t.test('a value of the environment is never touched: it is masked', async t => {
   t.same(keyedReferences({ containers: [{ name: 'cart', env: [masked] }] }, 'ConfigMap'), []);
 });
 
-t.test('volumes: every item, or the whole object, for each container that mounts them', async t => {
+t.test('volumes reference each item, or the whole object, for each container that mounts them', async t => {
   const volumeMounts = [{ name: 'settings', mountPath: '/etc/cart' }];
   const references = keyedReferences(
     {
@@ -78,14 +78,14 @@ t.test('volumes: every item, or the whole object, for each container that mounts
     t.same({ users, place }, { users: ['setup', 'cart'], place: 'volume settings' });
 });
 
-t.test('what a malformed reference lacks is empty, so that it is found nowhere', async t => {
+t.test('missing fields of a malformed reference are empty, and match nothing', async t => {
   const env = [{ name: 'LOG_LEVEL', valueFrom: { configMapKeyRef: {} } }];
   const [reference] = keyedReferences({ containers: [{ name: 'cart', env }] }, 'ConfigMap');
   t.match(reference, { name: '', key: '' });
   t.same(keyedReferences({}, 'ConfigMap'), []);
 });
 
-t.test('a Secret is named in the same places; its own volume calls the name secretName', async t => {
+t.test('a Secret is referenced in the same fields, and by secretName in its volume', async t => {
   const volumeMounts = [{ name: 'creds', mountPath: '/etc/cart' }];
   const env = [{ name: 'TOKEN', valueFrom: { secretKeyRef: { name: 'a', key: 'token' } } }];
   const references = keyedReferences(

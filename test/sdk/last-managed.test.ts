@@ -12,7 +12,7 @@ const metadata = {
   ],
 };
 
-t.test('the newest time, and never that of the creation', async t => {
+t.test('the newest time of managedFields is used, and never the creation time', async t => {
   t.equal(lastManaged(metadata, 'spec'), '2026-01-01T10:00:00Z');
   t.equal(lastManaged(metadata, 'data'), undefined);
   t.equal(lastManaged({ name: 'worker-1', creationTimestamp: '2026-01-01T00:00:00Z' }, 'spec'), undefined);

@@ -22,7 +22,7 @@ function wordsOf(status: Status | undefined, ...lines: readonly string[]) {
   return { words: [...lastLogLines(pod, { read: read as never })], keys };
 }
 
-t.test('the log is that of the run that ended', async t => {
+t.test('the log comes from the terminated container', async t => {
   const key = { namespace: 'shop', pod: 'x', container: 'a' };
   const running = { running: { startedAt: '2026-01-01T11:00:00Z' } };
   const waiting = { waiting: { reason: 'CrashLoopBackOff' } };
@@ -34,7 +34,7 @@ t.test('the log is that of the run that ended', async t => {
   t.same(wordsOf(undefined).keys, []);
 });
 
-t.test('errors before anything else, else the last lines', async t => {
+t.test('error lines are preferred to the last lines', async t => {
   const ended = { restartCount: 1, state: { waiting: { reason: 'CrashLoopBackOff' } } };
   const klog = 'E0101 11:58:00.100000       1 run.go:72] "command failed" err="no such file"';
   t.same(wordsOf(ended, 'I0101 start', klog, 'I0101 end').words, [

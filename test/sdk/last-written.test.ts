@@ -12,12 +12,12 @@ const metadata = {
   ],
 };
 
-t.test('the newest manager of that part counts', async t => {
+t.test('the newest manager of the field counts', async t => {
   t.equal(lastWritten(metadata, 'spec'), '2026-01-01T10:00:00Z');
   t.equal(lastWritten(metadata, 'status'), '2026-01-01T11:00:00Z');
 });
 
-t.test('where nobody is known to have written it, the creation does', async t => {
+t.test('without a known manager, the creation time counts', async t => {
   t.equal(lastWritten(metadata, 'data'), '2026-01-01T00:00:00Z');
   t.equal(lastWritten({ name: 'cart', creationTimestamp: '2026-01-01T00:00:00Z' }, 'spec'), '2026-01-01T00:00:00Z');
   t.equal(lastWritten({ name: 'cart' }, 'spec'), undefined);

@@ -28,7 +28,7 @@ for (const [replicas, maxUnavailable, maxSurge, spared] of rows)
     t.equal(mayBeUnavailable({ kind: 'Deployment', metadata: { name: 'web' }, spec } as Deployment), spared);
   });
 
-t.test('what is no share spares nothing that could be counted', async t => {
+t.test('an invalid percentage gives no number of Pods that may be unavailable', async t => {
   const spec = { replicas: 3, strategy: { rollingUpdate: { maxUnavailable: 'many' } } };
   t.notOk(mayBeUnavailable({ kind: 'Deployment', metadata: { name: 'web' }, spec } as Deployment) >= 1);
 });

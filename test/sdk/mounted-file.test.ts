@@ -40,7 +40,7 @@ t.test('the innermost mount counts', async t => {
   t.same(mountedFile({ volumes }, { volumeMounts }, '/etc/a'), settings('a'));
 });
 
-t.test('a projected volume', async t => {
+t.test('a file in a projected volume is found', async t => {
   const token = { serviceAccountToken: { path: 'token' } };
   const ca = { configMap: { name: 'settings', items: [{ key: 'ca.crt', path: 'ca.crt' }] } };
   const projected = { name: 'v', projected: { sources: [token, ca] } };

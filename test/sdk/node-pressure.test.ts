@@ -11,7 +11,7 @@ const { evidence } = nodePressure('MemoryPressure', 'node.kubernetes.io/memory-p
 const node = { kind: 'Node', metadata: { name: 'worker-1' } } as Node;
 const event = (reason: string, lastTimestamp: string, message: string) => ({ reason, lastTimestamp, message });
 
-t.test('evidence is what was evicted, and the newest event of each reason that says more', async t => {
+t.test('the evidence lists evicted Pods, and the newest event of each relevant reason', async t => {
   const pods = [
     { metadata: { namespace: 'shop', name: 'web-1' }, status: { phase: 'Failed', reason: 'Evicted' } },
     { metadata: { namespace: 'shop', name: 'web-2' }, status: { phase: 'Failed', reason: 'Error' } },
@@ -35,7 +35,7 @@ t.test('evidence is what was evicted, and the newest event of each reason that s
   );
 });
 
-t.test('what was seen before a gap stays', async t => {
+t.test('evidence that was read before a gap stays', async t => {
   const lines = evidence(node, {
     list: () => [{ metadata: { namespace: 'shop', name: 'web-1' }, status: { reason: 'Evicted' } }],
     read: () => {

@@ -28,7 +28,7 @@ const reader = (...objects: object[]) =>
   new EvidenceReader([Node, Pod].map(resource => new Table(collectFixture(objects as never, resource, new Set()))))
     .reader as unknown as Reader<typeof Node | typeof Pod>;
 
-t.test('Pods hold room on their Node until they are finished or gone', async t => {
+t.test('Pods reserve resources on their Node until they finish or are deleted', async t => {
   const room = nodeRoom(
     reader(
       node('a', { cpu: '4', memory: '8Gi', pods: '110' }),
@@ -52,7 +52,7 @@ t.test('Pods hold room on their Node until they are finished or gone', async t =
   t.same(free, ['a: cpu 1500m, memory 7Gi, pods 108', 'b: cpu -1, pods 109, nvidia.com/gpu -1', 'c: ']);
 });
 
-t.test('a Pod is told what keeps it from each Node that it allows', async t => {
+t.test('each eligible Node lists the resources that it lacks for a Pod', async t => {
   const { for: of } = candidates(
     reader(
       node('a', { cpu: '2', pods: '1' }),
@@ -76,7 +76,7 @@ t.test('a Pod is told what keeps it from each Node that it allows', async t => {
   t.same(told({ ...choosy, spec: { ...choosy.spec, nodeSelector: { disk: 'd' } } }), ['d |  | 0']);
 });
 
-t.test('an overdrawn Node lacks nothing that is not asked for', async t => {
+t.test('an overcommitted Node does not lack a resource that the Pod does not request', async t => {
   const { for: of } = candidates(reader(node('a', { cpu: '1', pods: '5' }), pod('other', 'a', { cpu: '2' })));
   t.same(of(pod('web', undefined, {}) as never)[0]?.lacks, []);
   t.same(of(pod('web', undefined, { cpu: '0' }) as never)[0]?.lacks, []);
@@ -86,7 +86,7 @@ t.test('an overdrawn Node lacks nothing that is not asked for', async t => {
   );
 });
 
-t.test('a Node that names no amounts has room for nobody', async t => {
+t.test('a Node without allocatable resources fits no Pod', async t => {
   const { for: of } = candidates(reader(node('a')));
   t.equal(formatShortages(of(pod('web', undefined, {}) as never)[0]?.lacks ?? [], 'free'), 'pods 1 (0 free)');
 });

@@ -1,7 +1,7 @@
 import t from 'tap';
 import { perPart } from '../../src/sdk/text.ts';
 
-t.test('what is frozen is asked once, everything else each time', async t => {
+t.test('the result is cached for frozen objects only', async t => {
   const asked: object[] = [];
   const sizeOf = perPart((part: readonly number[]) => {
     asked.push(part);

@@ -6,18 +6,18 @@ const counts = (kind: string, spec: object, status: object): readonly number[] =
   return [wanted, existing];
 };
 
-t.test('replicas, of which there is one by default', async t => {
+t.test('the desired count is replicas, with a default of 1', async t => {
   t.same(counts('Deployment', { replicas: 3 }, { replicas: 2 }), [3, 2]);
   t.same(counts('ReplicaSet', { replicas: 0 }, {}), [0, 0]);
   t.same(counts('StatefulSet', {}, {}), [1, 0]);
 });
 
-t.test('a DaemonSet wants a Pod on each Node that suits it', async t => {
+t.test('a DaemonSet needs one Pod on each eligible Node', async t => {
   t.same(counts('DaemonSet', {}, { desiredNumberScheduled: 3, currentNumberScheduled: 1 }), [3, 1]);
   t.same(counts('DaemonSet', {}, {}), [0, 0]);
 });
 
-t.test('and one more where an update makes the next Pod before the old one goes', async t => {
+t.test('an update with surge needs an additional Pod', async t => {
   const surge = { updateStrategy: { rollingUpdate: { maxSurge: '10%' } } };
   const status = { desiredNumberScheduled: 3, currentNumberScheduled: 3, updatedNumberScheduled: 1 };
   t.same(counts('DaemonSet', surge, status), [4, 3]);
@@ -25,7 +25,7 @@ t.test('and one more where an update makes the next Pod before the old one goes'
   t.same(counts('DaemonSet', {}, status), [3, 3]);
 });
 
-t.test('a Job wants no more than are left to do', async t => {
+t.test('a Job needs no more Pods than its remaining completions', async t => {
   t.same(counts('Job', {}, {}), [1, 0]);
   t.same(counts('Job', { parallelism: 4, completions: 10 }, { active: 2, succeeded: 3 }), [4, 2]);
   t.same(counts('Job', { parallelism: 4, completions: 10 }, { active: 1, succeeded: 9 }), [1, 1]);

@@ -90,7 +90,7 @@ const rows: readonly (readonly [name: string, spec: object, expected: string])[]
 ];
 for (const [name, spec, expected] of rows) t.equal(asked(spec), expected, name);
 
-t.test('a container that is resized holds the larger of what it has and what it is to have', async t => {
+t.test('a container that is being resized reserves the larger of its actual and desired requests', async t => {
   const spec = { containers: [container('a', { cpu: '2' })] };
   const has = (cpu: string, more: object = {}) => ({
     containerStatuses: [{ name: 'a', resources: { requests: { cpu } }, ...more }],
@@ -103,13 +103,13 @@ t.test('a container that is resized holds the larger of what it has and what it 
   t.equal(asked(spec, { ...has('1'), ...infeasible }), 'cpu 1, pods 1', 'a wish that cannot be granted is none');
 });
 
-t.test('so does a sidecar, and no other init container', async t => {
+t.test('a resized sidecar reserves the larger request, and other init containers do not', async t => {
   const status = { initContainerStatuses: [{ name: 'a', resources: { requests: { cpu: '3' } } }] };
   t.equal(asked({ initContainers: [sidecar('a', { cpu: '1' })] }, status), 'cpu 3, pods 1');
   t.equal(asked({ initContainers: [container('a', { cpu: '1' })] }, status), 'cpu 1, pods 1');
 });
 
-t.test('a Pod that is resized as a whole holds the larger of what it has and what it is to have', async t => {
+t.test('a Pod with a Pod-level resize reserves the larger of its actual and desired requests', async t => {
   const spec = { containers: [container('a')], resources: { requests: { cpu: '1' } }, overhead: { cpu: '100m' } };
   const infeasible = { conditions: [{ type: 'PodResizePending', status: 'True', reason: 'Infeasible' }] };
   t.equal(asked(spec, { allocatedResources: { cpu: '1100m' } }), 'cpu 1100m, pods 1', 'the overhead counts once');
@@ -120,7 +120,7 @@ t.test('a Pod that is resized as a whole holds the larger of what it has and wha
   t.equal(asked(spec, infeasible), 'cpu 1100m, pods 1', 'its size is not reported');
 });
 
-t.test('a text that is no quantity is never taken for 0', async t => {
+t.test('an invalid quantity is never read as 0', async t => {
   t.throws(() => asked({ containers: [container('a', { cpu: 'much' })] }), {
     message: /quantity of cpu, found "much"/,
   });

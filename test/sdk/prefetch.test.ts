@@ -2,7 +2,7 @@ import t from 'tap';
 import { PodLog } from '../../src/documents/pod-log.ts';
 import { prefetch } from '../../src/sdk/define-check.ts';
 
-t.test('every document is asked for, also after one that cannot be had', async t => {
+t.test('every document is requested, even after an unavailable document', async t => {
   const asked: string[] = [];
   const read = (_: typeof PodLog, container: string): never => {
     asked.push(container);

@@ -37,7 +37,7 @@ const eventsOf = (events: readonly object[], of = pod()): readonly ProbeEvent[] 
 const said = (events: readonly object[], of?: Pod): readonly string[] =>
   eventsOf(events, of).map(({ about, probe, container, count }) => `${about} ${probe} ${container} ${count}`);
 
-t.test('kills and failures of both probes, with the container', async t => {
+t.test('Killing and Unhealthy events of both probes are parsed with their container', async t => {
   const events = [
     event('Killing', kill),
     event('Killing', 'Init container proxy failed startup probe', {}, { fieldPath: 'spec.initContainers{proxy}' }),
@@ -54,7 +54,7 @@ t.test('kills and failures of both probes, with the container', async t => {
   ]);
 });
 
-t.test('other ends, other probes and other words are none', async t => {
+t.test('other kill reasons, other probes and other messages are ignored', async t => {
   const events = [
     event('Killing', 'Stopping container cart'),
     event('Unhealthy', 'Readiness probe failed: timeout'),
@@ -65,16 +65,16 @@ t.test('other ends, other probes and other words are none', async t => {
   t.same(said(events), []);
 });
 
-t.test('failures that differ in little are merged, and count', async t => {
+t.test('combined similar events are parsed and counted', async t => {
   const merged = '(combined from similar events): Liveness probe failed: dial tcp 10.0.0.1:41052: connection refused';
   t.same(said([event('Unhealthy', merged, { count: 174 })]), ['failure liveness cart 174']);
 });
 
-t.test('without a path the message names the container', async t => {
+t.test('without a fieldPath, the container comes from the message', async t => {
   t.same(said([event('Killing', kill, {}, { fieldPath: null })]), ['kill liveness cart 1']);
 });
 
-t.test('counts: of a series, of the event, else one', async t => {
+t.test('the count comes from the series, then from the event, and defaults to 1', async t => {
   t.same(
     said([
       event('Killing', kill, { series: { count: 5, lastObservedTime: '2026-01-01T11:50:00Z' }, count: 2 }),
@@ -85,7 +85,7 @@ t.test('counts: of a series, of the event, else one', async t => {
   );
 });
 
-t.test('times: from the first to the last, whatever is set', async t => {
+t.test('the first and last times come from whichever fields are set', async t => {
   const times = (more: object) => {
     const [{ first, last } = { first: '', last: '' }] = eventsOf([event('Killing', kill, more)]);
     return [first, last];
@@ -103,14 +103,14 @@ t.test('times: from the first to the last, whatever is set', async t => {
   );
 });
 
-t.test('an earlier Pod of that name, and one of another namespace, are others', async t => {
+t.test('events of an earlier Pod with the same name, or of another namespace, are ignored', async t => {
   const events = [event('Killing', kill, {}, { uid: 'u0' })];
   t.same(said(events), []);
   t.same(said(events, pod({ uid: undefined })), ['kill liveness cart 1'], 'where the ids are not known, it counts');
   t.same(said([event('Killing', kill)], pod({ namespace: 'other' })), []);
 });
 
-t.test('the kubelet names a static Pod by another id than its mirror', async t => {
+t.test('events of a static Pod match although its mirror Pod has another uid', async t => {
   const mirror = pod({ annotations: { 'kubernetes.io/config.mirror': 'abc' } });
   t.same(said([event('Killing', kill, {}, { uid: 'abc' })], mirror), ['kill liveness cart 1']);
 });

@@ -41,17 +41,20 @@ const event = {
 const evidence = new EvidenceReader([new Table(collectFixture([event], Event, new Set()))]);
 const reader = evidence.reader as unknown as Reader<typeof Event>;
 
-t.test('containers that a probe can have killed, sidecars among them; a readiness probe kills none', async t => {
-  t.same(
-    probedContainers(pod).map(({ container, status }) => [container.name, status?.restartCount]),
-    [
-      ['proxy', 2],
-      ['cart', undefined],
-    ],
-  );
-});
+t.test(
+  'containers and sidecars count if they have a liveness or startup probe, and not only a readiness probe',
+  async t => {
+    t.same(
+      probedContainers(pod).map(({ container, status }) => [container.name, status?.restartCount]),
+      [
+        ['proxy', 2],
+        ['cart', undefined],
+      ],
+    );
+  },
+);
 
-t.test('lines of evidence: Node, probes, last ends, and what the probes said', async t => {
+t.test('the evidence lists the Node, the probes, the last terminations and the probe messages', async t => {
   t.same(
     [...linesOfProbes(pod, reader)],
     [

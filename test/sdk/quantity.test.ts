@@ -78,7 +78,7 @@ const none = [
 for (const text of [...none, 'Infinity', 'NaN', '--1', '1m ', '1Gi3', '1me3', '1_000'])
   t.equal(parseQuantity(text), undefined, JSON.stringify(text));
 
-t.test('an amount is written as people write it', async t => {
+t.test('a quantity is formatted for people', async t => {
   const count = (text: string) => formatQuantity(parseQuantity(text) ?? -1n);
   const bytes = (text: string) => formatQuantity(parseQuantity(text) ?? -1n, 'bytes');
   t.same(['2', '1500m', '0', '1e3', '100u', '-250m'].map(count), ['2', '1500m', '0', '1000', '1m', '-250m']);

@@ -21,7 +21,7 @@ const refusal = (workload: object, events: readonly Event[], created: readonly s
 
 const lacking = { kind: 'StatefulSet', spec: { replicas: 3 }, status: { replicas: 1 } };
 
-t.test('a Deployment says it by a condition', async t => {
+t.test('a Deployment reports a refusal in a condition', async t => {
   const withCondition = (status: string, reason: string) => ({
     kind: 'Deployment',
     status: { conditions: [{ type: 'ReplicaFailure', status, reason, message: 'm', lastTransitionTime: 'then' }] },
@@ -32,7 +32,7 @@ t.test('a Deployment says it by a condition', async t => {
   t.equal(refusal({ kind: 'ReplicaSet' }, [at('2026-01-01T11:59:00Z')]), undefined);
 });
 
-t.test('of a StatefulSet that lacks Pods events tell, the last one by its words, the first by its time', async t => {
+t.test('a StatefulSet that lacks Pods gets the message of its last event and the time of its first event', async t => {
   t.same(refusal(lacking, [at('2026-01-01T11:59:00Z', 'b'), at('2026-01-01T11:50:00Z', 'a')]), {
     message: 'b',
     since: '2026-01-01T11:50:00Z',
@@ -41,13 +41,13 @@ t.test('of a StatefulSet that lacks Pods events tell, the last one by its words,
   t.equal(refusal({ ...lacking, status: { replicas: 3 } }, [at('2026-01-01T11:59:00Z')]), undefined);
 });
 
-t.test('a Pod that was created since proves the contrary', async t => {
+t.test('a Pod that was created after the refusal cancels the refusal', async t => {
   const events = [at('2026-01-01T11:59:00Z')];
   t.equal(refusal(lacking, events, ['2026-01-01T11:00:00Z', '2026-01-01T11:59:01Z']), undefined);
   t.ok(refusal(lacking, events, ['2026-01-01T11:59:00Z']), 'in the same second nobody knows which was first');
 });
 
-t.test('an event that is older than the window says neither; one without a time is new', async t => {
+t.test('an event older than the window decides nothing, and an event without a time is recent', async t => {
   t.equal(refusal(lacking, [at('2026-01-01T11:40:00Z')]), 'faded');
   t.match(refusal(lacking, [at('2026-01-01T11:40:00Z'), at(undefined, 'b')]), { message: 'b' });
 });

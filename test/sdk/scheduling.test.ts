@@ -7,7 +7,7 @@ const term = (key: string, operator: string, values: readonly string[]) => ({
   matchExpressions: [{ key, operator, values }],
 });
 
-t.test('a node selector matches by any of its terms, and without one nothing', async t => {
+t.test('a node selector matches if any term matches, and never without terms', async t => {
   t.ok(matchesNodeSelector({ nodeSelectorTerms: [term('zone', 'In', ['a', 'b'])] }, node));
   t.notOk(matchesNodeSelector({ nodeSelectorTerms: [term('zone', 'In', ['b'])] }, node));
   t.ok(matchesNodeSelector({ nodeSelectorTerms: [term('zone', 'In', ['b']), term('disk', 'DoesNotExist', [])] }, node));

@@ -34,7 +34,7 @@ t.test('a Service without a selector, or with an empty one, selects no Pod', asy
   t.same(names({ selector: {} }), []);
 });
 
-t.test('the readiness of a Pod is one line, whatever is missing', async t => {
+t.test('the readiness of a Pod is one line, even if fields are missing', async t => {
   const conditions = [{ type: 'Ready', status: 'False' }];
   t.equal(
     formatReadiness(pod('cart-1', {}, { phase: 'Running', conditions })),

@@ -6,13 +6,13 @@ const template = (kind: string) => ({
   labels: { app: 'db', tier: 'data' },
 });
 
-t.test('a selector matches the labels of the template, all of them', async t => {
+t.test('all labels of a selector must match the template', async t => {
   t.ok(selectsTemplate({ app: 'db' }, template('Deployment')));
   t.notOk(selectsTemplate({ app: 'db', tier: 'web' }, template('Deployment')));
   t.notOk(selectsTemplate({ app: 'db', version: 'v1' }, template('Deployment')));
 });
 
-t.test('and those that the controller adds', async t => {
+t.test('a selector also matches the labels that the controller adds', async t => {
   const pod = { 'statefulset.kubernetes.io/pod-name': 'db-12' };
   t.ok(selectsTemplate(pod, template('StatefulSet')));
   t.ok(selectsTemplate({ app: 'db', 'apps.kubernetes.io/pod-index': '0' }, template('StatefulSet')));

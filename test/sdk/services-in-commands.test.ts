@@ -45,6 +45,6 @@ for (const [name, args, refs] of cases)
     ),
   );
 
-t.test('a container without a command names none', async t =>
+t.test('a container without a command names no Service', async t =>
   t.same(servicesInCommands(pod, [{}], evidence.reader as Pick<Reader<typeof Service>, 'get'>), []),
 );

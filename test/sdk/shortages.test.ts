@@ -17,7 +17,7 @@ for (const [wanted, there, short] of rows) {
   t.equal(fits(a, b), short === '', `${JSON.stringify(wanted)}, asked the other way`);
 }
 
-t.test('more can be taken than there is', async t => {
+t.test('requests can exceed the allocatable resources', async t => {
   const left = minus(amountsOf({ cpu: '1', memory: '1Gi' }), amountsOf({ cpu: '1500m', pods: '1' }));
   t.equal(formatAmounts(left), 'cpu -500m, memory 1Gi, pods -1');
 });

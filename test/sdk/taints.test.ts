@@ -5,7 +5,7 @@ import { formatTaint, repellingTaints } from '../../src/sdk/scheduling.ts';
 // What the real scheduler says of the same rules is asked in test/e2e/scheduler.test.ts.
 const taint = { key: 'dedicated', value: 'db', effect: 'NoSchedule' };
 
-t.test('numbers are compared as whole numbers of any size', async t => {
+t.test('numbers are compared as integers of any size', async t => {
   const level = (value: string) => ({ key: 'level', value, effect: 'NoSchedule' });
   const toleration = (operator: string, value: string) => ({ key: 'level', operator, value });
   t.ok(tolerates(toleration('Gt', '5'), level('6')));
@@ -16,7 +16,7 @@ t.test('numbers are compared as whole numbers of any size', async t => {
   for (const text of ['', 'five', '1.5', '0x9']) t.notOk(tolerates(toleration('Lt', '5'), level(text)), text);
 });
 
-t.test('an operator that nobody knows tolerates nothing', async t => {
+t.test('an unknown operator tolerates nothing', async t => {
   t.notOk(tolerates({ key: 'dedicated', operator: 'Matches', value: 'db' }, taint));
   t.notOk(tolerates({ operator: 'Equal' }, taint), 'nor does Equal without a key');
 });
@@ -26,7 +26,7 @@ t.test('a taint is written as kubectl writes it', async t => {
   t.equal(formatTaint({ key: 'a', effect: 'NoExecute' }), 'a:NoExecute');
 });
 
-t.test('a cordon keeps Pods away before the node controller has made a taint of it', async t => {
+t.test('a cordoned Node is unschedulable before the node controller adds the taint', async t => {
   const repelling = (spec: object) => repellingTaints({ spec } as never).map(formatTaint);
   const cordon = 'node.kubernetes.io/unschedulable:NoSchedule';
   t.same(repelling({}), []);

@@ -7,7 +7,7 @@ t.test('times are compared as times, not as text', async t => {
   t.equal(latest([]), undefined);
 });
 
-t.test('the latest of several is unknown as soon as one of them is', async t => {
+t.test('the latest of several times is unknown if any time is unknown', async t => {
   t.equal(later('2026-01-01T12:00:00Z', '2026-01-01T13:00:00Z'), '2026-01-01T13:00:00Z');
   t.equal(later('2026-01-01T12:00:00Z', undefined), undefined);
 });

@@ -14,7 +14,7 @@ const found = (...nodes: readonly Node[]) => {
   return [fact.nodes.map(({ metadata }) => metadata.name), fact.includesEveryWorker];
 };
 
-t.test('which Nodes wait, and whether all workers do', async t => {
+t.test('uninitialized Nodes are listed, with whether all workers are uninitialized', async t => {
   t.same(found(node('a', key), node('b', key)), [['a', 'b'], true]);
   t.same(found(node('a', key), node('b')), [['a'], false]);
   t.same(found(node('a', undefined, 'control-plane'), node('b', key)), [['b'], true]);

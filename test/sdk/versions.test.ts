@@ -7,7 +7,7 @@ import { componentsOf, formatVersion, minorSkew, parseVersion } from '../../src/
 import { collectFixture } from '../../src/sources/fixture.ts';
 import type { RawObject } from '../../src/sources/raw-object.ts';
 
-t.test('a version is read without what vendors add', async t => {
+t.test('a version is parsed without its vendor suffix', async t => {
   const rows: readonly (readonly [string, string])[] = [
     ['v1.34.3', 'v1.34.3'],
     ['1.34.3', 'v1.34.3'],
@@ -23,7 +23,7 @@ t.test('a version is read without what vendors add', async t => {
   }
 });
 
-t.test('what is no version is none', async t => {
+t.test('an invalid version gives undefined', async t => {
   for (const text of [
     undefined,
     '',
@@ -39,7 +39,7 @@ t.test('what is no version is none', async t => {
     t.equal(parseVersion(text), undefined, String(text));
 });
 
-t.test('a skew is counted in minors', async t => {
+t.test('version skew is counted in minor versions', async t => {
   t.equal(minorSkew({ minor: 34, patch: 0 }, { minor: 31, patch: 9 }), 3);
   t.equal(minorSkew({ minor: 9, patch: 0 }, { minor: 10, patch: 0 }), -1, 'as numbers');
   t.equal(formatVersion({ minor: 34, patch: 3 }, false), 'v1.34');

@@ -5,7 +5,7 @@ import { wantsPods } from '../../src/sdk/workloads.ts';
 const wants = (kind: string, spec: object, status: object = {}): boolean =>
   wantsPods({ kind, metadata: { name: 'cart', generation: 2 }, spec, status } as PodController);
 
-t.test('replicas are 1 unless they are said to be 0', async t => {
+t.test('replicas default to 1, and 0 replicas need no Pods', async t => {
   for (const kind of ['Deployment', 'StatefulSet', 'ReplicaSet']) {
     t.ok(wants(kind, {}), kind);
     t.ok(wants(kind, { replicas: 3 }), kind);
@@ -13,7 +13,7 @@ t.test('replicas are 1 unless they are said to be 0', async t => {
   }
 });
 
-t.test('a DaemonSet wants none where its controller has seen it and found no Node', async t => {
+t.test('a DaemonSet needs no Pods if its controller has found no eligible Node', async t => {
   t.notOk(wants('DaemonSet', {}, { desiredNumberScheduled: 0, observedGeneration: 2 }));
   t.ok(wants('DaemonSet', {}, { desiredNumberScheduled: 0, observedGeneration: 1 }));
   t.ok(wants('DaemonSet', {}, { desiredNumberScheduled: 0 }));
@@ -21,7 +21,7 @@ t.test('a DaemonSet wants none where its controller has seen it and found no Nod
   t.ok(wants('DaemonSet', {}));
 });
 
-t.test('a Job wants none once it is finished or while it is suspended', async t => {
+t.test('a finished or suspended Job needs no Pods', async t => {
   t.ok(wants('Job', {}));
   t.ok(wants('Job', { suspend: false }, { conditions: [{ type: 'Complete', status: 'False' }] }));
   for (const type of ['Complete', 'Failed'])
@@ -29,7 +29,7 @@ t.test('a Job wants none once it is finished or while it is suspended', async t 
   t.notOk(wants('Job', { suspend: true }));
 });
 
-t.test('a CronJob wants some unless it is suspended', async t => {
+t.test('a CronJob needs Pods unless it is suspended', async t => {
   t.ok(wants('CronJob', {}));
   t.notOk(wants('CronJob', { suspend: true }));
 });

@@ -9,7 +9,7 @@ const pod = (name: string, nodeName?: string): Pod => ({
   spec: nodeName === undefined ? {} : { nodeName },
 });
 
-t.test('each Node once, after the Pods', async t => {
+t.test('each Node is listed once, after the Pods', async t => {
   t.same(withNodes([pod('a', 'n1'), pod('b', 'n1'), pod('c'), pod('d', '')]), [
     { kind: 'Pod', namespace: 'shop', name: 'a' },
     { kind: 'Pod', namespace: 'shop', name: 'b' },

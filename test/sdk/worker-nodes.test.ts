@@ -16,7 +16,7 @@ const workers = (...nodes: ReturnType<typeof node>[]): { ready: number; names: s
   return { ready, names: objects.filter(includes).map(({ metadata }) => metadata.name) };
 };
 
-t.test('workers are what is not of the control plane, by its label of today or of old', async t => {
+t.test('worker Nodes have neither the current nor the legacy control plane label', async t => {
   const found = workers(
     node('a', 'True', 'control-plane'),
     node('b', 'True', 'master'),
@@ -26,6 +26,6 @@ t.test('workers are what is not of the control plane, by its label of today or o
   t.same(found, { ready: 1, names: ['c', 'd'] });
 });
 
-t.test('where there is nothing but a control plane, it does the work', async t => {
+t.test('if there are only control plane Nodes, they are the workers', async t => {
   t.same(workers(node('a', 'False', 'control-plane')), { ready: 0, names: ['a'] });
 });

@@ -69,11 +69,11 @@ const broken = (
 const but = (examine: (pod: any, context: any) => void, more: object = {}): AnyCheck =>
   ({ ...sound, examine, ...more }) as AnyCheck;
 
-t.test('a sound check keeps them all', async t => {
+t.test('a correct check keeps all laws', async t => {
   t.same(broken(), []);
 });
 
-t.test('each law is broken by the mistake that it is for', async t => {
+t.test('each law detects its own mistake', async t => {
   const has = (found: readonly string[], law: RegExp): void =>
     void t.ok(
       found.some(name => law.test(name)),
@@ -93,7 +93,7 @@ t.test('each law is broken by the mistake that it is for', async t => {
   );
   has(
     broken({ ...sound, messages: { ...sound.messages, never: 'is never said' } } as AnyCheck),
-    /every message is said/,
+    /every message is reported/,
   );
   has(
     broken(but((pod, { report }) => pod.spec.nodeName === 'n2' && report('lost', { node: 'n2' }))),
@@ -117,11 +117,11 @@ t.test('each law is broken by the mistake that it is for', async t => {
     broken(sound, { healthyWithout: { ...contract.healthyWithout, 'Pod spec.priority': 'x' } }),
     /every row of healthyWithout/,
   );
-  has(broken(sound, { healthyWithout: {} }), /nothing that the check reads in fail-gone/);
+  has(broken(sound, { healthyWithout: {} }), /no missing, null or masked value makes fail-gone/);
 });
 
-t.test('a finding must not hang on what only decorates it', async t => {
-  const law = 'a finding stays where what only decorates it cannot be seen';
+t.test('a finding must not depend on supplementary evidence', async t => {
+  const law = 'a finding stays if its supplementary evidence cannot be read';
   const saying = (related: (list: (of: unknown) => readonly any[]) => unknown, more: object): AnyCheck =>
     but((pod, context) => {
       const report = (message: string, data: object): void =>
@@ -142,7 +142,7 @@ t.test('a finding must not hang on what only decorates it', async t => {
   );
 });
 
-t.test('a wrong pass is found where a value that is missing counts as healthy', async t => {
+t.test('a check that treats a missing value as healthy is detected', async t => {
   // Reads the phase as if a Pod without one could not be lost.
   const careless = but((pod, context) => (pod.spec.schedulerName ? sound.examine(pod, context) : undefined));
   const objects = {
@@ -150,10 +150,10 @@ t.test('a wrong pass is found where a value that is missing counts as healthy', 
     'fail-gone': [pod({ nodeName: 'n2', schedulerName: 'x' })],
     'fail-alone': [pod({ nodeName: 'n2', schedulerName: 'x' })],
   };
-  t.ok(broken(careless, {}, objects).some(law => law.startsWith('nothing that the check reads in fail-')));
+  t.ok(broken(careless, {}, objects).some(law => law.startsWith('no missing, null or masked value makes fail-')));
 });
 
-t.test('a check that throws where a value is missing is found', async t => {
+t.test('a check that throws on a missing value is detected', async t => {
   const brittle = but((pod, context) => {
     void pod.spec.containers.length;
     sound.examine(pod, context);

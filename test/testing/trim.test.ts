@@ -47,7 +47,7 @@ const cluster = [
 const said = (check: AnyCheck, objects: readonly RawObject[]) =>
   judge(check, objects).result.findings.map(({ on, message }) => `${on.kind} ${on.name} ${message}`);
 
-t.test('what is left says the same, and nothing of it can be taken away', async t => {
+t.test('a trimmed fixture gives the same result, and is minimal', async t => {
   for (const [check, kinds, finding] of [
     [selector, ['Service'], 'Service cart'],
     [pull, ['Pod'], 'Deployment web'],
@@ -72,7 +72,7 @@ t.test('what is left says the same, and nothing of it can be taken away', async 
   }
 });
 
-t.test('members that nobody reads are gone, and times are those of fixtures', async t => {
+t.test('unread fields are removed, and times are shifted to the time of fixtures', async t => {
   const [cart] = trim(selector as AnyCheck, cluster, seen) ?? [];
   t.same(cart, {
     apiVersion: 'v1',
@@ -82,7 +82,7 @@ t.test('members that nobody reads are gone, and times are those of fixtures', as
   });
 });
 
-t.test('a check that does not fail on one look has no fixture', async t => {
+t.test('a check that does not fail on a single snapshot gets no fixture', async t => {
   t.equal(trim(selector as AnyCheck, [service('web', 'web'), pod('web-1', 'web')], seen), undefined, 'it passes');
   const young = {
     ...service('cart', 'crt'),
@@ -91,7 +91,7 @@ t.test('a check that does not fail on one look has no fixture', async t => {
   t.equal(trim(selector as AnyCheck, [young], seen), undefined, 'it is too young to count');
 });
 
-t.test('what was given is not changed', async t => {
+t.test('the input is not changed', async t => {
   const before = JSON.stringify(cluster);
   trim(selector as AnyCheck, cluster, seen);
   t.equal(JSON.stringify(cluster), before);

@@ -1,7 +1,7 @@
 import t from 'tap';
 import { formatDuration, parseDuration } from '../../src/text/duration.ts';
 
-t.test('durations are those of Go', async t => {
+t.test('Go durations are parsed', async t => {
   for (const [text, milliseconds] of [
     ['0', 0],
     ['0s', 0],
@@ -16,7 +16,7 @@ t.test('durations are those of Go', async t => {
     t.equal(parseDuration(text), milliseconds, text);
 });
 
-t.test('everything else is none', async t => {
+t.test('invalid durations give undefined', async t => {
   for (const text of ['', 's', '10', '-5s', '5d', '5 s', 'soon', '1h-30m', '1e3s', '٣s', '5S'])
     t.equal(parseDuration(text), undefined, text);
 });

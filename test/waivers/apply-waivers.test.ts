@@ -36,7 +36,7 @@ function apply(
 const gate = ({ verdict, gate }: CheckResult): readonly string[] => [verdict, gate];
 const bad = resultOf({ findings: [findingOf()] });
 
-t.test('a waiver in force turns a fail into a pass that lists what is waived', async t => {
+t.test('a valid waiver turns a fail into a pass that lists the waived findings', async t => {
   const { result, own, says } = apply(bad, [waiverOf()]);
   t.same(gate(result), ['pass', 'ok']);
   t.same(result.findings[0]?.waiver, { reason: 'moves', owner: 'team-shop', until: '2027-01-31' });
@@ -48,7 +48,7 @@ t.test('without waivers, results stay the same', async t => {
   t.same(applyWaivers([bad], [], terms), { results: [bad], own: undefined });
 });
 
-t.test('a waiver for anything else covers nothing', async t => {
+t.test('a waiver that does not match covers nothing', async t => {
   for (const other of [
     waiverOf({ on: 'Service other/cart' }),
     waiverOf({ on: 'Service cart' }),
@@ -87,7 +87,7 @@ t.test('a waiver names the controller, and not its Pods', async t => {
   t.same(gate(apply(result, [waiverOf({ on: 'Deployment shop/cart' })]).result), ['pass', 'ok']);
 });
 
-t.test('a waiver ends, and from then on covers nothing', async t => {
+t.test('an expired waiver covers nothing', async t => {
   const rows: readonly (readonly [until: string, now: Interval, verdict: string, says: readonly string[]])[] = [
     ['2027-01-15', at('2027-01-15T23:59:59.999Z'), 'pass', []],
     ['2027-01-15', at('2027-01-16T00:00:00Z'), 'fail', ['expired service/a Service shop/cart']],
@@ -109,14 +109,14 @@ t.test('a waiver ends, and from then on covers nothing', async t => {
   }
 });
 
-t.test('the finding on an expired waiver has its end, its owner and its place', async t => {
+t.test('the finding on an expired waiver has its expiry, owner and file position', async t => {
   const { own } = apply(bad, [waiverOf({ until: '2027-01-14' })]);
   t.match(own, { check: { id: 'kubefault/waivers' }, verdict: 'fail', gate: 'ok' });
   t.match(own.findings, [
     {
       id: 'kubefault/waivers | Waiver service/a Service shop/cart | expired',
       on: { kind: 'Waiver', name: 'service/a Service shop/cart' },
-      text: 'ended with 2027-01-14 and covers nothing; team-shop answers for it: moves (w.yaml:3:5)',
+      text: 'expired after 2027-01-14 and covers nothing; owner team-shop: moves (w.yaml:3:5)',
       severity: 'medium',
       since: '2027-01-15T00:00:00.000Z',
       state: 'settled',
@@ -124,10 +124,10 @@ t.test('the finding on an expired waiver has its end, its owner and its place', 
   ]);
   t.equal(apply(bad, [waiverOf({ until: '2027-01-14' })], { failOn: 'medium' }).own.gate, 'blocks');
   const open = apply(bad, [waiverOf({ until: '2027-01-14' })], { now: anytime }).own.findings[0];
-  t.match(open?.text, /covers nothing: whether it ended with 2027-01-14 is open.*--captured-at/);
+  t.match(open?.text, /covers nothing: whether it expired after 2027-01-14 is unknown.*--captured-at/);
 });
 
-t.test('the terms of the first waiver in force are reported', async t => {
+t.test('the owner, reason and expiry of the first valid waiver are reported', async t => {
   const waivers = [
     waiverOf({ until: '2027-01-14', owner: 'over' }),
     waiverOf({ until: '2027-02-20', owner: 'first' }),
@@ -138,7 +138,7 @@ t.test('the terms of the first waiver in force are reported', async t => {
   t.same(says, ['expired service/a Service shop/cart'], 'the second one would cover it, and is not called unused');
 });
 
-t.test('a young finding can be waived, and does not wait for its age', async t => {
+t.test('a young finding can be waived without waiting for its grace', async t => {
   const young = resultOf({ findings: [findingOf({ state: 'unsettled' })] });
   t.same(gate(young), ['inconclusive', 'blocks']);
   t.same(gate(apply(young, [waiverOf()]).result), ['pass', 'ok']);
@@ -159,7 +159,7 @@ t.test('a waived gap does not block, and the verdict stays inconclusive', async 
   }
 });
 
-t.test('all gaps must be waived, and the waiver that ends first counts', async t => {
+t.test('all gaps must be waived, and the waiver that expires first counts', async t => {
   const incomplete = resultOf({ gaps: [gapOf(), gapOf({ of: 'v1/Node' })] });
   const pods = gapWaiverOf({ of: 'v1/Pod', until: '2027-03-31', owner: 'pods' });
   const nodes = gapWaiverOf({ of: 'v1/Node', until: '2027-02-20', owner: 'nodes' });
@@ -169,7 +169,7 @@ t.test('all gaps must be waived, and the waiver that ends first counts', async t
   t.same(gate(apply(incomplete, [pods, { ...nodes, until: '2027-01-14' }]).result), ['inconclusive', 'blocks']);
 });
 
-t.test('objects that could not be decided are accepted one by one', async t => {
+t.test('undecided objects are waived one by one', async t => {
   const node = (name: string) => ({ kind: 'Node', name });
   const undecided = (count: number) => [{ reason: 'says two things', count, on: [node('a'), node('b')] }];
   const incomplete = resultOf({ undecided: undecided(2) });
@@ -189,7 +189,7 @@ t.test('objects that could not be decided are accepted one by one', async t => {
   t.same(gate(apply(more, [gapWaiverOf()]).result), ['inconclusive', 'ok']);
 });
 
-t.test('a check that failed itself is never waived', async t => {
+t.test('a check that crashed is never waived', async t => {
   const broken = resultOf({ error: { message: 'TypeError' }, findings: [findingOf()], gaps: [gapOf()] });
   const { result } = apply(broken, [waiverOf(), gapWaiverOf()]);
   t.same([gate(result), result.waiver], [['error', 'blocks'], undefined]);
@@ -233,9 +233,9 @@ t.test('a waiver that is too broad covers findings, and is a finding itself', as
     [waiverOf({ on: 'Service */cart' }), undefined],
     [waiverOf({ check: 'service/*', checks: ['service/a'] }), /service\/\* is a pattern \(name one check\)/],
     [waiverOf({ check: 'service/a*', checks: ['service/a', 'service/ab'] }), /is a pattern/],
-    [anywhere, /it is for every object/],
-    [waiverOf({ on: 'Service */*' }), /it is for every Service/],
-    [waiverOf({ on: 'Service **/**' }), /it is for every Service/],
+    [anywhere, /it matches every object/],
+    [waiverOf({ on: 'Service */*' }), /it matches every Service/],
+    [waiverOf({ on: 'Service **/**' }), /it matches every Service/],
     [waiverOf({ until: '2028-01-16' }), undefined],
     [waiverOf({ until: '2028-01-17' }), /it lasts for more than 366 days/],
   ];
@@ -247,9 +247,9 @@ t.test('a waiver that is too broad covers findings, and is a finding itself', as
     if (why) t.match(broad[0], { text: why, severity: 'medium' });
   }
   const node = resultOf({ findings: [findingOf({ on: { kind: 'Node', name: 'a' } })] });
-  t.match(apply(node, [waiverOf({ on: 'Node *' })]).own.findings[0]?.text, /it is for every Node/);
+  t.match(apply(node, [waiverOf({ on: 'Node *' })]).own.findings[0]?.text, /it matches every Node/);
   const incomplete = resultOf({ gaps: [gapOf()] });
-  t.match(apply(incomplete, [gapWaiverOf()]).own.findings[0]?.text, /it accepts that the check sees nothing at all/);
+  t.match(apply(incomplete, [gapWaiverOf()]).own.findings[0]?.text, /it accepts every gap of the check/);
   t.same(apply(incomplete, [gapWaiverOf({ of: 'v1/Pod' })]).says, []);
 });
 

@@ -18,7 +18,7 @@ const matching = (text: string): readonly string[] => {
   return objects.filter(pattern.matches).map(formatRef);
 };
 
-t.test('one object, some of a namespace, all of a kind: and nothing beside them', async t => {
+t.test('a pattern matches exactly one object, some objects of a namespace, or all objects of a kind', async t => {
   const cases = {
     'Service shop/cart': ['Service shop/cart'],
     'Service shop/cart*': ['Service shop/cart', 'Service shop/cart-2'],
@@ -33,14 +33,14 @@ t.test('one object, some of a namespace, all of a kind: and nothing beside them'
   for (const [text, names] of Object.entries(cases)) t.same(matching(text), names, text);
 });
 
-t.test('a name without a namespace is for objects that have none', async t => {
+t.test('a name without a namespace matches only cluster-scoped objects', async t => {
   t.same(matching('Service cart'), []);
   t.same(matching('Service *'), []);
   t.same(matching('Node */worker-1'), []);
   t.same(matching('Node shop/worker-1'), []);
 });
 
-t.test('only * is special: nothing else widens a waiver', async t => {
+t.test('* is the only wildcard', async t => {
   t.same(matching('ClusterRole a.b[c](d)'), ['ClusterRole a.b[c](d)']);
   for (const text of [
     'Service shop/!web',
@@ -52,7 +52,7 @@ t.test('only * is special: nothing else widens a waiver', async t => {
     t.same(matching(text), [], text);
 });
 
-t.test('text that names no object is not read', async t => {
+t.test('an invalid pattern is refused', async t => {
   for (const text of [
     '',
     'Service',
@@ -73,7 +73,7 @@ t.test('text that names no object is not read', async t => {
     t.same(matching(text), ['not read'], JSON.stringify(text));
 });
 
-t.test('a pattern of many stars is soon done with a long name', async t => {
+t.test('a pattern with many stars matches a long name quickly', async t => {
   const pattern = objectPattern(`Service shop/${'*'.repeat(50)}x`);
   t.equal(pattern?.matches({ kind: 'Service', namespace: 'shop', name: 'a'.repeat(250) }), false);
 });

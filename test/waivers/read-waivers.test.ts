@@ -39,7 +39,7 @@ async function complaint(t: Test, text: string, name = 'w.yaml'): Promise<string
   }
 }
 
-t.test('a waiver has the ids of its checks, and its place in the file', async t => {
+t.test('a waiver has the ids of its checks, and its position in the file', async t => {
   const path = join(
     t.testdir({
       'w.yaml': `
@@ -102,36 +102,36 @@ const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: str
     [waiver('owner: o, until: 2027-01-31'), '2:5: waivers.0 must have required property \'reason\', found {"check":'],
     [waiver('reason: r, until: 2027-01-31'), '2:5: waivers.0 must have required property \'owner\', found {"check":'],
     [waiver('reason: r, owner: o'), '2:5: waivers.0 must have required property \'until\', found {"check":'],
-    [waiver('reason: "", owner: o, until: 2027-01-31'), '2:50: waivers.0.reason says nothing: it needs a text'],
-    [waiver('reason: r, owner: "  ", until: 2027-01-31'), '2:60: waivers.0.owner says nothing: it needs a text'],
-    [waiver('reason: r, owner:, until: 2027-01-31'), '2:59: waivers.0.owner is of type string, found null'],
+    [waiver('reason: "", owner: o, until: 2027-01-31'), '2:50: waivers.0.reason must not be empty'],
+    [waiver('reason: r, owner: "  ", until: 2027-01-31'), '2:60: waivers.0.owner must not be empty'],
+    [waiver('reason: r, owner:, until: 2027-01-31'), '2:59: waivers.0.owner must be of type string, found null'],
   ],
   'an end is a day or a time': [
     [
       waiver('reason: r, owner: o, until: 2027-02-30'),
-      '2:70: waivers.0.until is a day such as 2027-01-31, or a time with its zone such as 2027-01-31T18:00:00Z, found "2027-02-30"',
+      '2:70: waivers.0.until must be a date such as 2027-01-31, or a time with a time zone such as 2027-01-31T18:00:00Z, found "2027-02-30"',
     ],
     [
       waiver('reason: r, owner: o, until: 2027-01-31T18:00:00'),
-      '2:70: waivers.0.until is a day such as 2027-01-31, or a time with its zone such as 2027-01-31T18:00:00Z, found "2027-01-31T18:00:00"',
+      '2:70: waivers.0.until must be a date such as 2027-01-31, or a time with a time zone such as 2027-01-31T18:00:00Z, found "2027-01-31T18:00:00"',
     ],
-    [waiver('reason: r, owner: o, until: 2027'), '2:70: waivers.0.until is of type string, found 2027'],
+    [waiver('reason: r, owner: o, until: 2027'), '2:70: waivers.0.until must be of type string, found 2027'],
   ],
   'an object is written as reports write it': [
     [
       waiver(`on: service shop/cart, ${terms}`),
-      '2:46: waivers.0.on is "Kind namespace/name", or "Kind name" for what has no namespace; * is any characters, found "service shop/cart"',
+      '2:46: waivers.0.on must be "Kind namespace/name", or "Kind name" for cluster-scoped objects; * matches any characters, found "service shop/cart"',
     ],
     [
       waiver(`on: Service/cart, ${terms}`),
-      '2:46: waivers.0.on is "Kind namespace/name", or "Kind name" for what has no namespace; * is any characters, found "Service/cart"',
+      '2:46: waivers.0.on must be "Kind namespace/name", or "Kind name" for cluster-scoped objects; * matches any characters, found "Service/cart"',
     ],
-    [waiver(`on: "", ${terms}`), '2:46: waivers.0.on says nothing: it needs a text'],
+    [waiver(`on: "", ${terms}`), '2:46: waivers.0.on must not be empty'],
   ],
   'a message is one that the check has': [
     [
       waiver(`message: noEndpont, ${terms}`),
-      '2:51: waivers.0.message is one of noEndpoint, noReadyEndpoint, found "noEndpont"; did you mean "noEndpoint"?',
+      '2:51: waivers.0.message must be one of noEndpoint, noReadyEndpoint, found "noEndpont"; did you mean "noEndpoint"?',
     ],
   ],
   'a member that does not exist is refused': [
@@ -140,23 +140,23 @@ const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: str
     [`checks: []\nwaivers: []`, '1:1: the waivers file has no "checks"; it knows $schema, waivers'],
   ],
   'a waiver of gaps or undecided objects names nothing that only findings have': [
-    [waiver(`verdict: error, ${terms}`), '2:51: waivers.0.verdict is one of inconclusive, found "error"'],
-    [waiver(`verdict: fail, ${terms}`), '2:51: waivers.0.verdict is one of inconclusive, found "fail"'],
+    [waiver(`verdict: error, ${terms}`), '2:51: waivers.0.verdict must be one of inconclusive, found "error"'],
+    [waiver(`verdict: fail, ${terms}`), '2:51: waivers.0.verdict must be one of inconclusive, found "fail"'],
     [
       waiver(`verdict: inconclusive, of: v1/Pods, ${terms}`),
-      '2:69: waivers.0.of is one of pods/log, v1/Pod, v1/Service, found "v1/Pods"; did you mean "v1/Pod"?',
+      '2:69: waivers.0.of must be one of pods/log, v1/Pod, v1/Service, found "v1/Pods"; did you mean "v1/Pod"?',
     ],
     [
       waiver(`verdict: inconclusive, of: v1/Pod, on: Service shop/cart, ${terms}`),
-      '2:69: waivers.0.of is what was not seen, and "on" is what could not be decided: write two waivers, found "v1/Pod"',
+      '2:69: waivers.0.of selects a gap, and "on" selects an undecided object: write two waivers, found "v1/Pod"',
     ],
     [
       waiver(`verdict: inconclusive, message: noEndpoint, ${terms}`),
-      '2:74: waivers.0.message tells findings apart, and verdict: inconclusive covers none, found "noEndpoint"',
+      '2:74: waivers.0.message selects a finding, and cannot be combined with verdict: inconclusive, found "noEndpoint"',
     ],
     [
       waiver(`verdict: inconclusive, key: http, ${terms}`),
-      '2:70: waivers.0.key tells findings apart, and verdict: inconclusive covers none, found "http"',
+      '2:70: waivers.0.key selects a finding, and cannot be combined with verdict: inconclusive, found "http"',
     ],
     [
       waiver(`of: v1/Pod, ${terms}`),
@@ -165,10 +165,10 @@ const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: str
   ],
   'a file of something else is refused': [
     ['', "1:1: the waivers file must have required property 'waivers', found {}"],
-    ['waivers:', '1:9: waivers is of type array, found null'],
-    ['waivers: {}', '1:10: waivers is of type array, found {}'],
-    ['waivers: [service/x]', '1:11: waivers.0 is of type object, found "service/x"'],
-    ['- check: service/x', '1:1: the waivers file is of type object, found [{"check":"service/x"}]'],
+    ['waivers:', '1:9: waivers must be of type array, found null'],
+    ['waivers: {}', '1:10: waivers must be of type array, found {}'],
+    ['waivers: [service/x]', '1:11: waivers.0 must be of type object, found "service/x"'],
+    ['- check: service/x', '1:1: the waivers file must be of type object, found [{"check":"service/x"}]'],
     ['profile: all', "1:1: the waivers file must have required property 'waivers', found"],
     ['waivers: [', '1:11: Flow sequence in block collection must be'],
   ],
@@ -182,9 +182,9 @@ for (const [name, rows] of Object.entries(cases))
 t.test('a missing file and a file with code are refused by name', async t => {
   const folder = t.testdir({ 'w.ts': 'export default { waivers: [] };', 'w.yaml': {} });
   for (const [name, reason] of [
-    ['gone.yaml', /gone\.yaml cannot be read: there is no such file/],
-    ['w.yaml', /w\.yaml cannot be read: it is a directory/],
-    ['w.ts', /w\.ts cannot be read: its name must end in \.yaml, \.yml or \.json/],
+    ['gone.yaml', /gone\.yaml cannot be read: no such file/],
+    ['w.yaml', /w\.yaml cannot be read: the path is a directory/],
+    ['w.ts', /w\.ts cannot be read: the file name must end in \.yaml, \.yml or \.json/],
   ] as const)
     await t.rejects(readWaivers(join(folder, name), checks), {
       code: 'ERR_WAIVERS_UNREADABLE',
@@ -205,13 +205,13 @@ t.test('waivers in the configuration follow the same rules', async t => {
   });
   await t.rejects(validate(`profile: all\n${waiver('reason: r')}`), {
     code: 'ERR_WAIVER_INVALID',
-    hint: /a working one: \{ check: service\/no-ready-endpoints, on: Service shop\/cart/,
+    hint: /example: \{ check: service\/no-ready-endpoints, on: Service shop\/cart/,
   });
   const code = `export default { waivers: [{ check: 'x/y', reason: 'r', owner: 'o', until: '2027-01-31' }] };`;
   await t.rejects(validate(code, 'c.mjs'), { message: /c\.mjs \(waivers\.0\.check\): waivers\.0\.check matches none/ });
 });
 
-t.test('the schema for editors is the one that is used', async t => {
+t.test('the schema for editors is the schema used for validation', async t => {
   const published = JSON.parse(readFileSync(join(packageRoot, 'src/waivers/waivers.schema.json'), 'utf8'));
   t.same(published, JSON.parse(JSON.stringify(waiversSchema)), 'npm run generate writes it');
   const validate = new Ajv2020({ strict: true }).compile(published);

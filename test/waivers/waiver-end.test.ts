@@ -1,7 +1,7 @@
 import t from 'tap';
 import { waiverEnd } from '../../src/waivers/waiver-end.ts';
 
-t.test('a date includes its whole day in UTC, a time ends at once', async t => {
+t.test('a date expires at the end of its day in UTC, and a time expires exactly then', async t => {
   const ends = {
     '2027-01-31': '2027-02-01T00:00:00.000Z',
     '2028-02-29': '2028-03-01T00:00:00.000Z',
@@ -12,7 +12,7 @@ t.test('a date includes its whole day in UTC, a time ends at once', async t => {
     t.equal(new Date(waiverEnd(until) ?? Number.NaN).toISOString(), end, until);
 });
 
-t.test('what is no day, or no time with a zone, has no end', async t => {
+t.test('an invalid date and a time without a time zone are refused', async t => {
   for (const until of [
     '',
     'never',

@@ -11,5 +11,5 @@ export async function inotifyWarning(file = '/proc/sys/fs/inotify/max_user_insta
   const text = await readFile(file, 'utf8').catch(() => '');
   const instances = Number.parseInt(text, 10);
   if (Number.isNaN(instances) || instances >= enough) return undefined;
-  return `warning: the kernel grants ${instances} inotify instances, and nodes may not start: sudo sysctl fs.inotify.max_user_instances=1024 fs.inotify.max_user_watches=1048576`;
+  return `warning: the kernel allows only ${instances} inotify instances, and nodes may not start: sudo sysctl fs.inotify.max_user_instances=1024 fs.inotify.max_user_watches=1048576`;
 }

@@ -14,7 +14,7 @@ interface Known {
  * what it leads to. The patterns are those of kind's source (v0.31.0), of Docker 20 to 28, and of reports to kind.
  */
 const known = {
-  KindNotInstalled: { hint: 'install kind (https://kind.sigs.k8s.io), or name it: new Kind({ binary })' },
+  KindNotInstalled: { hint: 'install kind (https://kind.sigs.k8s.io), or give its path: new Kind({ binary })' },
   ProviderPermission: {
     prints:
       /permission denied while trying to connect|docker\.sock.*permission denied|^(?!WARNING).*Error loading config file.*permission denied/im,
@@ -24,7 +24,7 @@ const known = {
   ProviderTooOld: { says: /podman version "[^"]*" is too old/, hint: 'install a newer podman' },
   NoSpace: {
     prints: /no space left on device/i,
-    hint: 'the disk is full: docker system df tells by what, docker system prune frees it',
+    hint: 'the disk is full: docker system df shows the usage, docker system prune frees space',
   },
   NodeStorage: {
     prints: /failed to get rootfs info|stat failed on \/dev\//,
@@ -32,7 +32,7 @@ const known = {
   },
   WslCgroups: {
     prints: /unable to start container process: error adding pid \d+ to cgroups/,
-    hint: 'cgroups v1 is in the way: https://kind.sigs.k8s.io/docs/user/using-wsl2/',
+    hint: 'cgroups v1 prevents the start: https://kind.sigs.k8s.io/docs/user/using-wsl2/',
   },
   KubeadmFailed: {
     says: /failed to (?:init|join) node with kubeadm/,
@@ -40,7 +40,7 @@ const known = {
   },
   NodeBoot: {
     says: /could not find a (?:log )?line that matches/,
-    hint: 'a node did not start: mostly too few inotify instances (sudo sysctl fs.inotify.max_user_instances=1024 fs.inotify.max_user_watches=1048576), https://kind.sigs.k8s.io/docs/user/known-issues/#pod-errors-due-to-too-many-open-files; or the image is no node image',
+    hint: 'a node did not start: usually too few inotify instances (sudo sysctl fs.inotify.max_user_instances=1024 fs.inotify.max_user_watches=1048576), https://kind.sigs.k8s.io/docs/user/known-issues/#pod-errors-due-to-too-many-open-files; or the image is not a node image',
   },
   NetworkPool: {
     says: /failed to ensure \S+ network|exhausted attempts trying to find a non-overlapping subnet/,
@@ -49,7 +49,7 @@ const known = {
   },
   PortInUse: {
     prints: /port is already allocated|address already in use/,
-    hint: 'choose another hostPort or apiServerPort, or leave it out: a free one is taken',
+    hint: 'choose another hostPort or apiServerPort, or omit the field to get a free port',
   },
   ClusterExists: {
     says: /node\(s\) already exist for a cluster with the name/,
@@ -58,7 +58,7 @@ const known = {
   },
   ImagePull: {
     says: /failed to pull image "/,
-    hint: 'pull the node image first (docker pull kindest/node:VERSION), or name one that is there',
+    hint: 'pull the node image first (docker pull kindest/node:VERSION), or choose a local image',
   },
   InvalidName: {
     says: /is not a valid cluster name/,
@@ -66,7 +66,7 @@ const known = {
   },
   InvalidConfig: {
     says: /unknown apiVersion:|unknown kind |could not determine kind \/ apiVersion|unable to decode config|error reading (?:file|config)|invalid configuration for node|must have at least one control-plane node|invalid (?:pod|service) subnet|invalid (?:ipFamily|apiServerPort|kubeProxyMode)|failed to parse (?:yaml to patch|patches|JSON 6902 patches|type meta)|failed to apply (?:patch|JSON 6902 patch)|failed to patch containerd config/,
-    hint: 'the fields are those of https://kind.sigs.k8s.io/docs/user/configuration/',
+    hint: 'for the valid fields, see https://kind.sigs.k8s.io/docs/user/configuration/',
   },
   RootlessSetup: {
     says: /rootless provider requires|is not compatible with rootless provider/,
@@ -74,26 +74,26 @@ const known = {
   },
   KubeconfigLocked: {
     says: /failed to lock config file: .*file exists/,
-    hint: 'another process writes that kubeconfig, or one was killed while it did and its .lock remains; name a file of your own',
+    hint: 'another process is writing this kubeconfig, or a killed process left its .lock file; use a separate file',
   },
   KubeconfigUnwritable: {
     says: /failed to lock config file|failed to create directory for KUBECONFIG|failed to write KUBECONFIG|failed to get kubeconfig to merge|failed to read kubeconfig to remove/,
-    hint: 'name a kubeconfig of its own, in a folder that can be written; that of the user is never one',
+    hint: 'use a separate kubeconfig in a writable folder; the default kubeconfig of the user is never used',
   },
   ClusterNotFound: {
     says: /could not locate any control plane nodes for cluster named|no nodes found for cluster|unknown cluster "/,
-    hint: 'kind get clusters prints those there are',
+    hint: 'kind get clusters lists the existing clusters',
   },
   ImageNotLocal: {
     says: /image: "[^"]*" not present locally|^stat .+: no such file or directory/,
     prints: /no such image|image not known|reference does not exist/i,
-    hint: 'build or pull it first: an image is loaded from this machine',
+    hint: 'build or pull the image first: images are loaded from this machine',
   },
   UnknownNode: {
     says: /unknown node: /,
     prints: /^Error(?: response from daemon)?: (?:No such container|no container with name or ID)/m,
     onNodes: true,
-    hint: 'kind get nodes --name NAME prints those there are',
+    hint: 'kind get nodes --name NAME lists the existing nodes',
   },
   ProviderUnavailable: {
     says: /exec: "[^"]+": executable file not found|failed to list (?:clusters|nodes)|failed to get \w+ info/,
@@ -103,11 +103,11 @@ const known = {
     hint: 'start the container runtime; `docker info` (or podman, nerdctl) must answer',
   },
   NotReady: {
-    hint: 'the network plugin may be missing or slow, or the machine too small; export the logs to see',
+    hint: 'the CNI plugin may be missing or slow, or the machine too small; export the logs to find the cause',
   },
   DeleteFailed: { hint: 'the container runtime must answer first' },
   Timeout: { hint: 'the container runtime is slow or hangs; `docker ps` must answer' },
-  Aborted: { hint: 'it was asked to stop' },
+  Aborted: { hint: 'the operation was aborted' },
   CommandFailed: { hint: 'the output says why' },
 } as const satisfies Readonly<Record<string, Known>>;
 
@@ -159,7 +159,7 @@ export class KindError extends Error {
     const telling = lineOf(prints, found?.[1].prints);
     const sentence = says === undefined ? telling : withCause(says, telling);
     if (found) return new KindError(found[0], sentence ?? command, { command, output });
-    const ended = exit === null ? `was ended by ${killedBy ?? 'a signal'}` : `failed with exit code ${exit}`;
+    const ended = exit === null ? `was killed by ${killedBy ?? 'a signal'}` : `failed with exit code ${exit}`;
     return new KindError('CommandFailed', `${command} ${ended}: ${sentence ?? 'it printed nothing'}`, {
       command,
       output,

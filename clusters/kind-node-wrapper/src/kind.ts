@@ -142,12 +142,11 @@ export class Kind {
   private async canCreate({ name, kubeconfig }: CreateOptions): Promise<void> {
     const command = commandLine('kind', ['create', 'cluster', '--name', name]);
     if (!/^[a-z0-9][a-z0-9.-]*$/.test(name) || name.length > longestName)
-      throw new KindError('InvalidName', `${JSON.stringify(name)} is no name of a cluster`, { command });
+      throw new KindError('InvalidName', `${JSON.stringify(name)} is not a valid cluster name`, { command });
     const users = [...(this.env['KUBECONFIG']?.split(delimiter) ?? []), join(homedir(), '.kube', 'config')];
     if (users.some(file => file !== '' && resolve(file) === resolve(kubeconfig)))
       throw new KindError('KubeconfigUnwritable', `${kubeconfig} is the kubeconfig of the user`, { command });
-    if (await this.exists(name))
-      throw new KindError('ClusterExists', `there is a cluster ${name} already`, { command });
+    if (await this.exists(name)) throw new KindError('ClusterExists', `cluster ${name} already exists`, { command });
     const warning = process.platform === 'linux' ? await inotifyWarning() : undefined;
     if (warning !== undefined) this.say(warning);
   }
@@ -270,7 +269,7 @@ export class Kind {
     }
     const remain = left && left.length > 0 ? [`${left.map(each => each.name).join(', ')} still there`] : [];
     const detail = [...remain, ...new Set(errors.map(({ message }) => message))].join('; ');
-    throw new KindError('DeleteFailed', `cluster ${name} is not deleted: ${detail}`, {
+    throw new KindError('DeleteFailed', `cluster ${name} was not deleted: ${detail}`, {
       command,
       hint: `when the container runtime answers again: ${command}`,
       cause: errors.length > 1 ? new AggregateError(errors) : errors[0],
@@ -312,7 +311,7 @@ export class Kind {
   async exec(node: string, command: readonly string[], options: RunOptions = {}): Promise<Ended> {
     const args = ['exec', ...(options.input === undefined ? [] : ['-i']), node, ...command];
     if (!/^[A-Za-z0-9][\w.-]*$/.test(node))
-      throw new KindError('UnknownNode', `${JSON.stringify(node)} is no name of a node`, {
+      throw new KindError('UnknownNode', `${JSON.stringify(node)} is not a valid node name`, {
         command: commandLine(this.provider, args),
       });
     return await this.ran(this.provider, args, { timeout: limits.exec, ...options }, { onNode: true });
@@ -473,7 +472,7 @@ export class Kind {
     const ended = await runCommand(binary, args, run).catch((error: NodeJS.ErrnoException) => {
       const code = binary === this.binary ? 'KindNotInstalled' : 'ProviderUnavailable';
       const reason =
-        error.code === 'ENOENT' ? `there is no program ${binary}` : `${binary} cannot be run: ${error.message}`;
+        error.code === 'ENOENT' ? `command not found: ${binary}` : `${binary} cannot be run: ${error.message}`;
       throw new KindError(code, reason, { command, cause: error });
     });
     const { exit, stdout, stderr, stopped, killedBy } = ended;
@@ -481,7 +480,7 @@ export class Kind {
       throw new KindError(
         stopped === 'timeout' ? 'Timeout' : 'Aborted',
         stopped === 'timeout'
-          ? `${command} took longer than ${Math.round((run.timeout ?? 0) / 1000)} s, and was stopped`
+          ? `${command} timed out after ${Math.round((run.timeout ?? 0) / 1000)} s, and was stopped`
           : `${command} was stopped: aborted`,
         { command, output: stderr },
       );
@@ -536,14 +535,14 @@ const only = (nodes?: readonly string[]): readonly string[] => (nodes ? ['--node
 /** A name that kind can have given: to kind, an empty one is the cluster `kind`. */
 function known(name: string): string {
   if (/^[a-z0-9.-]+$/.test(name)) return name;
-  throw new KindError('InvalidName', `${JSON.stringify(name)} is no name of a cluster`, {
+  throw new KindError('InvalidName', `${JSON.stringify(name)} is not a valid cluster name`, {
     command: 'kind get clusters',
   });
 }
 
 function checkPrefix(prefix: string): void {
   if (!ownedPrefix.test(prefix))
-    throw new KindError('InvalidName', `${JSON.stringify(prefix)} is no prefix of a name`, {
+    throw new KindError('InvalidName', `${JSON.stringify(prefix)} is not a valid name prefix`, {
       command: 'kind get clusters',
     });
 }
@@ -563,10 +562,14 @@ async function filesOfOurs(): Promise<readonly string[]> {
 }
 
 const notSwept = (name: string, error: unknown): KindError =>
-  new KindError('DeleteFailed', `cluster ${name} is not swept: ${error instanceof Error ? error.message : error}`, {
-    command: commandLine('kind', ['delete', 'cluster', '--name', name]),
-    cause: error,
-  });
+  new KindError(
+    'DeleteFailed',
+    `cluster ${name} was not cleaned up: ${error instanceof Error ? error.message : error}`,
+    {
+      command: commandLine('kind', ['delete', 'cluster', '--name', name]),
+      cause: error,
+    },
+  );
 
 /** Turns what a file system refuses into an error of ours. */
 const writing = async <T>(

@@ -16,7 +16,7 @@ const of = (args: string, rest: Partial<Process> = {}): Process => ({
   ...rest,
 });
 
-t.test('runs of the tools that make this cluster', async t => {
+t.test('the processes that create this cluster are found', async t => {
   for (const args of [
     `kind create cluster --name ${name}`,
     `/usr/local/bin/kind create cluster --name=${name} --retain`,
@@ -28,7 +28,7 @@ t.test('runs of the tools that make this cluster', async t => {
     t.equal(orphans([of(args)], name, tools, 1).length, 1, args);
 });
 
-t.test('nothing else', async t => {
+t.test('unrelated processes are not selected', async t => {
   for (const args of [
     `kind create cluster --name ${name}0`,
     `kind create cluster --name x${name}`,
@@ -50,7 +50,7 @@ t.test('nothing else', async t => {
   );
 });
 
-t.test('never ourselves, nor those who started us', async t => {
+t.test('the current process and its ancestors are never selected', async t => {
   const args = `kind create cluster --name ${name}`;
   const all = [
     of('init', { pid: 1, parent: 0 }),
@@ -67,7 +67,7 @@ t.test('never ourselves, nor those who started us', async t => {
   t.same(orphans(circle, name, tools, 20), [], 'whatever is told of parents');
 });
 
-t.test('they are killed, others live', async t => {
+t.test('orphaned processes are killed, and other processes keep running', async t => {
   const start = (...words: string[]) =>
     spawn(process.execPath, ['-e', 'process.on("SIGTERM", () => {}); setInterval(() => {}, 1000)', '--', ...words]);
   // node -e CODE kind ...: the program is the third word, as behind an interpreter.

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import t from 'tap';
 import { inotifyWarning } from '../src/inotify-warning.ts';
 
-t.test('few instances are told with the way out, enough are not', async t => {
+t.test('a low inotify limit gives a warning with the fix, and a high limit gives none', async t => {
   const folder = t.testdir({ few: '128\n', less: '255\n', enough: '256\n', many: '8192\n', odd: 'x\n' });
   t.match(
     await inotifyWarning(join(folder, 'few')),

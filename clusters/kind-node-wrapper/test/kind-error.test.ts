@@ -12,7 +12,7 @@ for (const { what, from, code, message, stderr, onNode = false } of recorded)
     t.equal(error.command, 'kind x');
   });
 
-t.test('each code that kind or a runtime stands for is among them', async t => {
+t.test('the samples cover each error code of kind and the container runtime', async t => {
   const ours: readonly KindErrorCode[] = [
     'KindNotInstalled',
     'NotReady',
@@ -24,7 +24,7 @@ t.test('each code that kind or a runtime stands for is among them', async t => {
   t.same(new Set([...recorded.map(({ code }) => code), ...ours]), new Set(Object.keys(hints)));
 });
 
-t.test('what a command on a node prints is its own', async t => {
+t.test('the output of a command on a node is not taken for an error of kind', async t => {
   const outputs = [
     'listen tcp :80: bind: address already in use',
     'error: unknown node: x',
@@ -40,16 +40,16 @@ t.test('what a command on a node prints is its own', async t => {
   }
 });
 
-t.test('a warning of docker beside another failure is no refusal', async t => {
+t.test('a docker warning beside another failure is not a permission error', async t => {
   const warning = 'WARNING: Error loading config file: /root/.docker/config.json: open: permission denied\n';
   const error = KindError.of('kind x', 1, `${warning}ERROR: unknown cluster "x"\n`);
   t.equal(error.code, 'ClusterNotFound');
   t.equal(KindError.of('podman save', 1, `${warning}Error: lab/x:1: image not known`).code, 'ImageNotLocal');
 });
 
-t.test('what nobody knows is told with its command', async t => {
+t.test('an unknown failure is reported with its command', async t => {
   t.equal(KindError.of('kind x', 1, '').message, 'kind x failed with exit code 1: it printed nothing');
-  t.equal(KindError.of('kind x', null, 'a\nb\n', { killedBy: 'SIGKILL' }).message, 'kind x was ended by SIGKILL: b');
+  t.equal(KindError.of('kind x', null, 'a\nb\n', { killedBy: 'SIGKILL' }).message, 'kind x was killed by SIGKILL: b');
   const unknown = KindError.of(
     'kind x',
     1,

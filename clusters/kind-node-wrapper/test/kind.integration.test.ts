@@ -74,7 +74,7 @@ function owner(): { readonly kill: () => Promise<void>; readonly said: () => str
 }
 
 async function suite(): Promise<void> {
-  await t.test('one node, from its making to its end', async t => {
+  await t.test('a cluster with one node is created, used and deleted', async t => {
     const name = `${prefix}-one`;
     const kubeconfig = join(temporary, 'own', 'kubeconfig');
     t.teardown(async () => {
@@ -141,7 +141,7 @@ async function suite(): Promise<void> {
     await nothingIsLeft(t);
   });
 
-  await t.test('a use that throws: logs are there, the cluster is gone', async t => {
+  await t.test('if the callback throws, the logs are exported and the cluster is deleted', async t => {
     const logs = mkdtempSync(join(before ?? '/tmp', 'kind-node-wrapper-logs-'));
     t.teardown(() => rmSync(logs, { recursive: true, force: true }));
     const own = new Error('own');
@@ -162,7 +162,7 @@ async function suite(): Promise<void> {
     'when there is one': async () => (await containers()).length > 0,
   };
   for (const [stage, reached] of Object.entries(stages))
-    await t.test(`aborting while it is made: ${stage}`, async t => {
+    await t.test(`aborting the creation leaves nothing behind: ${stage}`, async t => {
       const controller = new AbortController();
       const options: KindOptions = { signal: controller.signal };
       const config = { nodes: [{ role: 'control-plane' }, { role: 'worker' }] } as const;
@@ -177,7 +177,7 @@ async function suite(): Promise<void> {
     });
 
   for (const [stage, reached] of Object.entries(stages))
-    await t.test(`the process is killed while it makes one: ${stage}`, async t => {
+    await t.test(`a process that is killed during the creation is cleaned up after: ${stage}`, async t => {
       const { kill } = owner();
       await until(reached);
       t.same(await kind.sweep(prefix), [], 'while it lives nothing is swept');
@@ -187,7 +187,7 @@ async function suite(): Promise<void> {
       await nothingIsLeft(t);
     });
 
-  await t.test('the process is killed while it uses one', async t => {
+  await t.test('a process that is killed while it uses a cluster is cleaned up after', async t => {
     const { said, kill } = owner();
     await until(() => said().endsWith('\n'));
     await kill();
@@ -196,7 +196,7 @@ async function suite(): Promise<void> {
     await nothingIsLeft(t);
   });
 
-  await t.test('a cluster that the runtime cannot begin', async t => {
+  await t.test('a cluster that the container runtime cannot start is an error', async t => {
     const kubeconfig = join(temporary, 'kubeconfig');
     const name = `${prefix}-bad`;
     const networking = { podSubnet: 'nope' };

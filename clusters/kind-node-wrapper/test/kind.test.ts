@@ -29,7 +29,7 @@ async function refused(t: Test, work: Promise<unknown>, code: KindErrorCode): Pr
   return error;
 }
 
-t.test('a cluster is made, seen and deleted', async t => {
+t.test('a cluster is created, listed and deleted', async t => {
   const tools = new FakeTools(t);
   const kind = tools.kind();
   const kubeconfig = join(tools.folder, 'own', 'kubeconfig');
@@ -48,7 +48,7 @@ t.test('a cluster is made, seen and deleted', async t => {
   t.same([await kind.list(), tools.containers, tools.files], [[], [], []]);
 });
 
-t.test('kind is told what we use, and never to be quiet', async t => {
+t.test('kind gets the configured provider, and never --quiet', async t => {
   const tools = new FakeTools(t);
   await tools.kind({ provider: 'podman' }).withCluster({ prefix: 'kf', wait: 1 }, async () => {});
   t.ok(tools.calls.length > 5);
@@ -60,13 +60,13 @@ t.test('kind is told what we use, and never to be quiet', async t => {
   t.same(tools.lines('docker'), []);
 });
 
-t.test('the provider of the environment', async t => {
+t.test('the provider is read from the environment', async t => {
   const of = (KIND_EXPERIMENTAL_PROVIDER?: string) =>
     new Kind({ env: KIND_EXPERIMENTAL_PROVIDER === undefined ? {} : { KIND_EXPERIMENTAL_PROVIDER } }).provider;
   t.same([of(), of('podman'), of('finch'), of('nonsense')], ['docker', 'podman', 'finch', 'docker']);
 });
 
-t.test('onOutput hears what is done, not what is looked at', async t => {
+t.test('onOutput gets the output of actions, and not of queries', async t => {
   const tools = new FakeTools(t);
   const kind = tools.kind();
   tools.rules([
@@ -98,7 +98,7 @@ t.test('a listener that throws changes nothing', async t => {
   t.same([tools.containers, tools.files], [[], []]);
 });
 
-t.test('the config is typed, or as a user wrote it', async t => {
+t.test('the config can be a typed object or YAML text', async t => {
   const tools = new FakeTools(t);
   const kind = tools.kind();
   const create = (name: string, rest: object) => kind.create({ name, kubeconfig: join(tools.folder, name), ...rest });
@@ -116,7 +116,7 @@ t.test('the config is typed, or as a user wrote it', async t => {
   t.notMatch(c?.line, /--config|--image/);
 });
 
-t.test('names that kind or the runtime would read otherwise are refused before anything runs', async t => {
+t.test('names that kind or the container runtime would misread are refused before any command runs', async t => {
   const tools = new FakeTools(t);
   const kind = tools.kind();
   const kubeconfig = join(tools.folder, 'k');
@@ -138,7 +138,7 @@ t.test('names that kind or the runtime would read otherwise are refused before a
   t.same(tools.calls, []);
 });
 
-t.test('what begins with a dash is a name, not an option', async t => {
+t.test('a name that begins with a dash is not passed as an option', async t => {
   const tools = new FakeTools(t, [{ tool: 'kind', args: '^(load|export)' }]);
   await tools.kind().loadImages('x', ['--help']);
   await tools.kind().loadArchive('x', '--help', { nodes: ['a', 'b'] });
@@ -150,7 +150,7 @@ t.test('what begins with a dash is a name, not an option', async t => {
   ]);
 });
 
-t.test('the kubeconfig of the user is refused, and not touched by anything', async t => {
+t.test('the default kubeconfig of the user is refused and never changed', async t => {
   const tools = new FakeTools(t);
   const theirs = join(tools.folder, 'theirs');
   writeFileSync(theirs, 'precious', { mode: 0o644 });
@@ -166,7 +166,7 @@ t.test('the kubeconfig of the user is refused, and not touched by anything', asy
   t.same([readFileSync(theirs, 'utf8'), mode(theirs)], ['precious', '644']);
 });
 
-t.test('a kubeconfig has mode 0600, also where the file was there before', async t => {
+t.test('a kubeconfig has mode 0600, even if the file already existed', async t => {
   const tools = new FakeTools(t);
   const file = join(tools.folder, 'k');
   writeFileSync(file, 'old', { mode: 0o644 });
@@ -183,7 +183,7 @@ t.test('a kubeconfig has mode 0600, also where the file was there before', async
   t.equal(tools.lines('kind').at(-1), 'get kubeconfig --name x --internal');
 });
 
-t.test('each failure of kind, as it comes', async t => {
+t.test('each failure of kind gets its error code', async t => {
   // kind-error.test.ts has them all; here one of each code.
   const each = new Map(recorded.filter(({ onNode }) => !onNode).map(one => [one.code, one]));
   for (const { what, code, stderr } of each.values()) {
@@ -202,7 +202,7 @@ t.test('each failure of kind, as it comes', async t => {
   }
 });
 
-t.test('there is a cluster of that name', async t => {
+t.test('creating a cluster that already exists is an error', async t => {
   const tools = new FakeTools(t);
   tools.containers = [{ id: 'a', name: 'x-control-plane', cluster: 'x' }];
   await refused(t, tools.kind().create({ name: 'x', kubeconfig: join(tools.folder, 'k') }), 'ClusterExists');
@@ -210,7 +210,7 @@ t.test('there is a cluster of that name', async t => {
   t.equal(tools.containers.length, 1);
 });
 
-t.test('one of that name appears while ours is begun: it stays', async t => {
+t.test('a cluster of the same name that appears during the creation is not deleted', async t => {
   const stderr = 'ERROR: failed to create cluster: node(s) already exist for a cluster with the name "x"\n';
   const tools = new FakeTools(t, [{ ...failing(), does: true, stderr }]);
   await refused(t, tools.kind().create({ name: 'x', kubeconfig: join(tools.folder, 'k') }), 'ClusterExists');
@@ -218,10 +218,10 @@ t.test('one of that name appears while ours is begun: it stays', async t => {
   t.match(tools.lines('kind').at(-1), / --retain$/, 'kind would delete it of its own accord');
 });
 
-t.test('no kind, no runtime, no right to run it', async t => {
+t.test('a missing kind, a missing container runtime and missing permissions are errors', async t => {
   const tools = new FakeTools(t);
   const error = await refused(t, tools.kind({ binary: 'no-such-kind' }).list(), 'KindNotInstalled');
-  t.equal(error.message, 'there is no program no-such-kind');
+  t.equal(error.message, 'command not found: no-such-kind');
   writeFileSync(join(tools.folder, 'plain'), 'x', { mode: 0o644 });
   await refused(t, tools.kind({ binary: join(tools.folder, 'plain') }).list(), 'KindNotInstalled');
   await refused(t, tools.kind({ provider: 'nerdctl' }).exec('x', ['id']), 'ProviderUnavailable');
@@ -233,7 +233,7 @@ t.test('no kind, no runtime, no right to run it', async t => {
   t.same(tools.files, [], 'no folder is left where nothing was made');
 });
 
-t.test('what half of it is made is deleted; retained only on demand', async t => {
+t.test('a partly created cluster is deleted, unless retain is set', async t => {
   const rule = {
     ...failing(),
     does: true,
@@ -256,7 +256,7 @@ t.test('a container that appears after a failure is deleted as well', async t =>
   t.ok(tools.lines('docker').includes('rm -f -v late'));
 });
 
-t.test('a folder for the kubeconfig that cannot be made', async t => {
+t.test('a kubeconfig folder that cannot be created is an error', async t => {
   const tools = new FakeTools(t);
   writeFileSync(join(tools.folder, 'file'), '');
   const kubeconfig = join(tools.folder, 'file', 'k');
@@ -265,7 +265,7 @@ t.test('a folder for the kubeconfig that cannot be made', async t => {
 });
 
 for (const hangs of ['yes', 'whatever'] as const)
-  t.test(`aborting a create ends all of it, then deletes what there is: ${hangs}`, async t => {
+  t.test(`aborting the creation kills all its processes, then deletes the cluster: ${hangs}`, async t => {
     const tools = new FakeTools(t, [{ tool: 'kind', args: '^create', does: true, hangs }]);
     const controller = new AbortController();
     const kind = tools.kind({ signal: controller.signal });
@@ -281,7 +281,7 @@ for (const hangs of ['yes', 'whatever'] as const)
     t.notOk(existsSync(logs), 'nobody waits for logs');
   });
 
-t.test('aborted before, and while it waits', async t => {
+t.test('the creation can be aborted before it starts and while it waits', async t => {
   const tools = new FakeTools(t);
   await refused(
     t,
@@ -299,13 +299,13 @@ t.test('aborted before, and while it waits', async t => {
   t.same(tools.containers, []);
 });
 
-t.test('a command that hangs is ended', async t => {
+t.test('a command that hangs is killed', async t => {
   const tools = new FakeTools(t, [{ tool: 'docker', args: '^exec', hangs: 'yes' }]);
   const error = await refused(t, tools.kind().exec('x', ['id'], { timeout: 1_000 }), 'Timeout');
-  t.equal(error.message, 'docker exec x id took longer than 1 s, and was stopped');
+  t.equal(error.message, 'docker exec x id timed out after 1 s, and was stopped');
 });
 
-t.test("kind's own waiting that gives up never counts", async t => {
+t.test("a timeout of kind's own wait does not count as ready", async t => {
   const stderr = ' • WARNING: Timed out waiting for Ready ⚠️\n';
   const rules = [{ tool: 'kind', args: '^create', does: true, stderr }] as const;
   const tools = new FakeTools(t, rules);
@@ -332,7 +332,7 @@ t.test("kind's own waiting that gives up never counts", async t => {
   }
 });
 
-t.test('all nodes that were made have to be there', async t => {
+t.test('a cluster is ready only if all its nodes are registered', async t => {
   const tools = new FakeTools(t);
   const node = (name: string) => ({ id: name, name: `x-${name}`, cluster: 'x' });
   tools.containers = ['control-plane', 'worker', 'external-load-balancer'].map(node);
@@ -345,7 +345,7 @@ t.test('all nodes that were made have to be there', async t => {
   await refused(t, tools.kind().waitReady('gone', 600_000), 'ClusterNotFound');
 });
 
-t.test('deleting goes another way where kind fails', async t => {
+t.test('if kind fails to delete a cluster, the container runtime removes the containers', async t => {
   const tools = new FakeTools(t, [undeletable[0]]);
   tools.containers = [
     { id: 'a1', name: 'x-control-plane', cluster: 'x' },
@@ -362,7 +362,7 @@ t.test('deleting goes another way where kind fails', async t => {
   );
 });
 
-t.test('a container in the making is listed, and said to be removed, before it can be', async t => {
+t.test('deletion is retried for a container that is still being created', async t => {
   const tools = new FakeTools(t, [
     { tool: 'kind', args: '^delete' },
     { tool: 'docker', args: '^rm', stdout: 'a1\n', times: 20 },
@@ -372,33 +372,33 @@ t.test('a container in the making is listed, and said to be removed, before it c
   t.same(tools.containers, []);
 });
 
-t.test('deleting that fails says what is left and how to go on', async t => {
+t.test('a failed deletion reports what is left and what to do', async t => {
   const tools = new FakeTools(t, undeletable);
   tools.containers = [{ id: 'a1', name: 'x-control-plane', cluster: 'x' }];
   const error = await refused(t, tools.kind().delete('x'), 'DeleteFailed');
   t.match(
     error.message,
-    /^cluster x is not deleted: x-control-plane still there; .*failed to delete nodes; .*device is busy/,
+    /^cluster x was not deleted: x-control-plane still there; .*failed to delete nodes; .*device is busy/,
   );
   t.equal(error.hint, 'when the container runtime answers again: kind delete cluster --name x');
   t.ok(error.cause instanceof AggregateError);
   t.same(tools.files, []);
 });
 
-t.test('what cannot be seen is not deleted', async t => {
+t.test('a cluster that cannot be listed does not count as deleted', async t => {
   const stderr = 'Cannot connect to the Docker daemon at unix:///x. Is the docker daemon running?\n';
   const tools = new FakeTools(t, [{ tool: 'docker', args: '^ps', exit: 1, stderr }]);
   t.match(await refused(t, tools.kind().delete('x'), 'DeleteFailed'), { message: /Cannot connect/ });
 });
 
-t.test('deleting goes on when aborted', async t => {
+t.test('deletion continues after an abort', async t => {
   const tools = new FakeTools(t);
   tools.containers = [{ id: 'a1', name: 'x-control-plane', cluster: 'x' }];
   await tools.kind({ signal: AbortSignal.abort() }).delete('x');
   t.same(tools.containers, []);
 });
 
-t.test('images: by docker itself, or by archive', async t => {
+t.test('images are loaded from docker or from an archive', async t => {
   const tools = new FakeTools(t);
   await tools.kind().loadImages('x', ['a:1', 'b:1'], { nodes: ['x-worker'] });
   await tools.kind().loadImages('x', []);
@@ -410,7 +410,7 @@ t.test('images: by docker itself, or by archive', async t => {
   t.same(tools.files, [], 'the archive is gone');
 });
 
-t.test('images that are not here', async t => {
+t.test('an image that is missing locally is an error', async t => {
   const stderr = 'ERROR: image: "a:1" not present locally\n';
   const down = 'Cannot connect to the Docker daemon at unix:///x. Is the docker daemon running?\n';
   const rule = { tool: 'kind', args: '^load', exit: 1, stderr } as const;
@@ -424,7 +424,7 @@ t.test('images that are not here', async t => {
   t.same(tools.files, []);
 });
 
-t.test('commands on a node', async t => {
+t.test('commands run on a node', async t => {
   const tools = new FakeTools(t, [
     { tool: 'docker', args: '^exec -i x cat', stdout: 'out', stderr: 'err' },
     { tool: 'docker', args: '^exec x false', exit: 3, stderr: 'address already in use\n' },
@@ -435,12 +435,12 @@ t.test('commands on a node', async t => {
   await refused(t, tools.kind().kubectl('none', ['get', 'nodes']), 'ClusterNotFound');
 });
 
-t.test('a version that is none', async t => {
+t.test('an invalid version of kind is an error', async t => {
   const tools = new FakeTools(t, [{ tool: 'kind', args: '^version', stdout: 'kind of blue\n' }]);
   await refused(t, tools.kind().version(), 'CommandFailed');
 });
 
-t.test('with a cluster: it is used, then nothing is left', async t => {
+t.test('a temporary cluster is used and then deleted completely', async t => {
   const tools = new FakeTools(t);
   const result = await tools.kind().withCluster({ prefix: 'kf' }, async ({ name, kubeconfig, context }) => {
     t.match(name, /^kf-/);
@@ -453,7 +453,7 @@ t.test('with a cluster: it is used, then nothing is left', async t => {
   t.same([result, tools.containers, tools.files], [7, [], []]);
 });
 
-t.test('whatever is thrown is thrown, logs are kept first', async t => {
+t.test('an error of the callback is rethrown after the logs are exported', async t => {
   for (const thrown of [
     new Error('no'),
     'text',
@@ -477,7 +477,7 @@ t.test('whatever is thrown is thrown, logs are kept first', async t => {
   }
 });
 
-t.test('logs of a cluster that could not be made', async t => {
+t.test('logs are exported if the creation fails', async t => {
   const stderr = 'ERROR: failed to create cluster: could not find a log line that matches "x"\n';
   const tools = new FakeTools(t, [{ ...failing(), does: true, stderr }]);
   const logs = join(tools.folder, 'logs');
@@ -489,7 +489,7 @@ t.test('logs of a cluster that could not be made', async t => {
   t.same([readdirSync(logs), tools.containers, tools.files], [['kind-version.txt'], [], []]);
 });
 
-t.test('logs that cannot be kept are told, and hinder nothing', async t => {
+t.test('a failed log export is reported, and does not stop the deletion', async t => {
   const tools = new FakeTools(t, [{ tool: 'kind', args: '^export', exit: 1, stderr: 'ERROR: unknown cluster "x"\n' }]);
   const work = tools.kind().withCluster({ prefix: 'kf', logs: join(tools.folder, 'logs') }, async () => {
     throw new Error('no');
@@ -499,56 +499,61 @@ t.test('logs that cannot be kept are told, and hinder nothing', async t => {
   t.same([tools.containers, tools.files], [[], []]);
 });
 
-t.test('a cluster that cannot be deleted: the error of using it wins, that of deleting is not lost', async t => {
-  const tools = new FakeTools(t, undeletable);
-  const own = new Error('own');
-  const use = async () => {
-    throw own;
-  };
-  t.equal(
-    await tools
+t.test(
+  'if the callback and the deletion both fail, the callback error is thrown and the deletion error is reported',
+  async t => {
+    const tools = new FakeTools(t, undeletable);
+    const own = new Error('own');
+    const use = async () => {
+      throw own;
+    };
+    t.equal(
+      await tools
+        .kind()
+        .withCluster({ prefix: 'kf' }, use)
+        .catch((error: unknown) => error),
+      own,
+    );
+    t.ok(tools.told.some(line => /^cluster kf-\S+ is not deleted: .*; when the container runtime answers/.test(line)));
+    t.equal(tools.files.length, 1, 'its folder stays, for a sweep to find');
+
+    const frozen = Object.freeze(new KindError('Timeout', 'x', { command: 'y' }));
+    const other = new FakeTools(t, undeletable)
       .kind()
-      .withCluster({ prefix: 'kf' }, use)
-      .catch((error: unknown) => error),
-    own,
-  );
-  t.ok(tools.told.some(line => /^cluster kf-\S+ is not deleted: .*; when the container runtime answers/.test(line)));
-  t.equal(tools.files.length, 1, 'its folder stays, for a sweep to find');
+      .withCluster({ prefix: 'kf' }, async () => Promise.reject(frozen));
+    t.equal(await other.catch((error: unknown) => error), frozen);
 
-  const frozen = Object.freeze(new KindError('Timeout', 'x', { command: 'y' }));
-  const other = new FakeTools(t, undeletable).kind().withCluster({ prefix: 'kf' }, async () => Promise.reject(frozen));
-  t.equal(await other.catch((error: unknown) => error), frozen);
+    const silent = new FakeTools(t, undeletable);
+    const warned = new Promise<Error>(resolve => process.once('warning', resolve));
+    await t.rejects(new Kind({ env: silent.env, settle: 0 }).withCluster({ prefix: 'kf' }, use), own);
+    t.match(await warned, { name: 'KindWarning', message: /was not deleted/ });
 
-  const silent = new FakeTools(t, undeletable);
-  const warned = new Promise<Error>(resolve => process.once('warning', resolve));
-  await t.rejects(new Kind({ env: silent.env, settle: 0 }).withCluster({ prefix: 'kf' }, use), own);
-  t.match(await warned, { name: 'KindWarning', message: /is not deleted/ });
+    const making = new FakeTools(t, [
+      {
+        ...failing(),
+        does: true,
+        stderr: 'ERROR: failed to create cluster: could not find a log line that matches "x"\n',
+      },
+      ...undeletable,
+    ]);
+    const error = await refused(
+      t,
+      making.kind().withCluster({ prefix: 'kf' }, async () => {}),
+      'NodeBoot',
+    );
+    t.match(error.cause, { code: 'DeleteFailed' });
 
-  const making = new FakeTools(t, [
-    {
-      ...failing(),
-      does: true,
-      stderr: 'ERROR: failed to create cluster: could not find a log line that matches "x"\n',
-    },
-    ...undeletable,
-  ]);
-  const error = await refused(
-    t,
-    making.kind().withCluster({ prefix: 'kf' }, async () => {}),
-    'NodeBoot',
-  );
-  t.match(error.cause, { code: 'DeleteFailed' });
+    const fine = new FakeTools(t, undeletable);
+    await refused(
+      t,
+      fine.kind().withCluster({ prefix: 'kf' }, async () => 7),
+      'DeleteFailed',
+    );
+    t.equal(fine.files.length, 1);
+  },
+);
 
-  const fine = new FakeTools(t, undeletable);
-  await refused(
-    t,
-    fine.kind().withCluster({ prefix: 'kf' }, async () => 7),
-    'DeleteFailed',
-  );
-  t.equal(fine.files.length, 1);
-});
-
-t.test('retain keeps what could not be made, not what was', async t => {
+t.test('retain keeps a cluster only if its creation failed', async t => {
   const stderr = 'ERROR: failed to create cluster: could not find a log line that matches "x"\n';
   const tools = new FakeTools(t, [{ ...failing(), does: true, stderr }]);
   const options = { prefix: 'kf', retain: true };

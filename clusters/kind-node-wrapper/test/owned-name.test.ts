@@ -17,7 +17,7 @@ async function endedPid(): Promise<number> {
   return child.pid ?? 0;
 }
 
-t.test('a name tells its owner', async t => {
+t.test('a cluster name encodes its owner', async t => {
   const name = await ownedName('kf');
   t.match(ownerOf(name, 'kf'), { name, pid: process.pid });
   t.not(await ownedName('kf'), name, 'two of one moment differ');
@@ -25,7 +25,7 @@ t.test('a name tells its owner', async t => {
   t.ok(age >= 0 && age < 3_600, 'it says when');
 });
 
-t.test('the longest name leaves room for that of a node', async t => {
+t.test('the longest cluster name leaves room for a node name', async t => {
   const prefix = 'abcdefghijkl3';
   t.match(prefix, ownedPrefix);
   t.notMatch(`${prefix}4`, ownedPrefix);
@@ -34,11 +34,11 @@ t.test('the longest name leaves room for that of a node', async t => {
   t.ok(`${name}-external-load-balancer`.length <= 63);
 });
 
-t.test('no prefix that kind or a shell would read otherwise', async t => {
+t.test('a prefix that kind or a shell would misread is refused', async t => {
   for (const prefix of ['', '-x', 'Kf', 'k f', '../x', 'kf_', 'kf*']) t.notMatch(prefix, ownedPrefix);
 });
 
-t.test('names of another making have no owner', async t => {
+t.test('names in another format have no owner', async t => {
   const name = await ownedName('kf');
   for (const other of [
     'kf',
@@ -58,23 +58,23 @@ t.test('names of another making have no owner', async t => {
   t.equal(ownerOf(name, 'k'), undefined, 'a shorter prefix');
 });
 
-t.test('what lies beside it has its owner too', async t => {
+t.test('files beside a cluster have the same owner', async t => {
   const name = await ownedName('kf');
   for (const file of [`${name}.a1B2c3`, `${name}.kubeconfig.lock`, `${name}_x`])
     t.equal(ownerOf(file, 'kf')?.name, name, file);
 });
 
-t.test('we are not gone', async t => t.equal(await isGone(await changed({})), false));
+t.test('the current process is not gone', async t => t.equal(await isGone(await changed({})), false));
 
-t.test('nor a process of another user, of whom little is to be seen', async t => {
+t.test('a process of another user is not gone', async t => {
   t.equal(await isGone(await changed({ pid: 1, began: '000' })), false);
 });
 
-t.test('a process that ended is gone', async t => {
+t.test('a process that exited is gone', async t => {
   t.equal(await isGone(await changed({ pid: await endedPid() })), true);
 });
 
-t.test('so is one that its parent has not asked about', async t => {
+t.test('a zombie process is gone', async t => {
   const shell = spawn('sh', ['-c', 'sleep 2 & echo $!; exec sleep 600'], { stdio: ['ignore', 'pipe', 'ignore'] });
   t.teardown(() => shell.kill('SIGKILL'));
   const pid = Number(await new Promise(resolve => shell.stdout.once('data', resolve)));
@@ -82,18 +82,18 @@ t.test('so is one that its parent has not asked about', async t => {
   await until(() => isGone(owner));
 });
 
-t.test('a number that another process has since is not that process', async t => {
+t.test('a reused process id does not count as the same process', async t => {
   const owner = await changed({});
   const other = owner.began === 'abc' ? 'abd' : 'abc';
   t.equal(await isGone({ ...owner, began: other }), true);
   t.equal(await isGone({ ...owner, began: '000' }), false, 'unless nobody knows when it began');
 });
 
-t.test('a clock that was set makes nobody older', async t => {
+t.test('a change of the system clock does not change the age of a process', async t => {
   for (const named of [0, 4_000_000_000]) t.equal(await isGone(await changed({ named })), false);
 });
 
-t.test('of another host nothing is known, unless it is long ago and that counts', async t => {
+t.test('an owner on another host is gone only after the configured age', async t => {
   const now = Math.floor(Date.now() / 1000);
   const foreign = await changed({ host: 'none', pid: await endedPid(), named: now - 7_200 });
   t.equal(await isGone(foreign), false);

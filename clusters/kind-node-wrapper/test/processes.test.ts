@@ -21,7 +21,7 @@ for (const [way, list] of Object.entries(ways))
     t.ok(self?.began);
   });
 
-t.test('one that has ended and was not asked about', { skip: !existsSync('/proc') && 'needs /proc' }, async t => {
+t.test('a zombie process is recognized', { skip: !existsSync('/proc') && 'needs /proc' }, async t => {
   // The shell becomes a program that never asks about the child it has from the shell, which has not ended by then: a shell
   // may ask about one that has.
   const shell = spawn('sh', ['-c', 'sleep 2 & echo $!; exec sleep 600'], { stdio: ['ignore', 'pipe', 'ignore'] });

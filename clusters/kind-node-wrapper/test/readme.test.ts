@@ -5,14 +5,14 @@ import { hints } from '../src/kind-error.ts';
 
 const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
 
-t.test('each error stands in the table with its way out, as the code has it', async t => {
+t.test('the table of errors in the README matches the hints in the code', async t => {
   const rows = Object.entries(hints).map(([code, hint]) => `| \`${code}\` | ${hint.replaceAll('|', '\\|')} |`);
   const table = ['| Code | Way out |', '| --- | --- |', ...rows].join('\n');
   const [, found] = /<!-- errors -->\n(.*?)\n?<!-- \/errors -->/s.exec(readme) ?? [];
   t.equal(found, table);
 });
 
-t.test('each method that it names is there', async t => {
+t.test('each method in the README exists', async t => {
   const [, calls = ''] = /## What it does\n(.*?)\n\n`onOutput`/s.exec(readme) ?? [];
   const named = calls
     .split('\n')

@@ -5,7 +5,7 @@ import { FakeTools, isAlive, until } from './fake-tools.ts';
 
 t.setTimeout(300_000);
 
-t.test('what a command leaves behind', async t => {
+t.test('the exit code and the output of a command are returned', async t => {
   const told: string[] = [];
   const ended = await runCommand('sh', ['-c', 'cat; echo b >&2; echo c >&2; exit 3'], {
     input: 'a',
@@ -15,7 +15,7 @@ t.test('what a command leaves behind', async t => {
   t.same(told, ['b', 'c']);
 });
 
-t.test('a listener that throws ends nothing', async t => {
+t.test('a listener that throws does not stop the command', async t => {
   const ended = await runCommand('sh', ['-c', 'echo a >&2; echo b'], {
     onLine: () => {
       throw new Error('no');
@@ -24,14 +24,14 @@ t.test('a listener that throws ends nothing', async t => {
   t.same([ended.exit, ended.stdout], [0, 'b\n']);
 });
 
-t.test('no such program rejects, and aborted before it begins it never begins', async t => {
+t.test('a missing program rejects, and an aborted command never starts', async t => {
   await t.rejects(runCommand('no-such-program', []), { code: 'ENOENT' });
   const ended = await runCommand('no-such-program', [], { signal: AbortSignal.abort() });
   t.equal(ended.stopped, 'aborted');
 });
 
 for (const hangs of ['yes', 'whatever'] as const)
-  t.test(`aborting ends the command and its children, who ignore what they are asked: ${hangs}`, async t => {
+  t.test(`aborting kills the command and its children, even if they ignore SIGTERM: ${hangs}`, async t => {
     const tools = new FakeTools(t, [{ tool: 'kind', args: '^create', hangs }]);
     const controller = new AbortController();
     const running = runCommand('kind', ['create', '--name', 'x'], { env: tools.env, signal: controller.signal });
@@ -41,14 +41,14 @@ for (const hangs of ['yes', 'whatever'] as const)
     await until(() => tools.hanging.every(pid => !isAlive(pid)));
   });
 
-t.test('its time is over', async t => {
+t.test('a command is killed after its timeout', async t => {
   const tools = new FakeTools(t, [{ tool: 'kind', args: '^create', hangs: 'yes' }]);
   const ended = await runCommand('kind', ['create', '--name', 'x'], { env: tools.env, timeout: 1_000 });
   t.match(ended, { exit: null, stopped: 'timeout' });
   await until(() => tools.hanging.every(pid => !isAlive(pid)));
 });
 
-t.test('a child that a failed command left behind is ended', async t => {
+t.test('a child that a failed command left behind is killed', async t => {
   const tools = new FakeTools(t, [{ tool: 'kind', args: '^create', hangs: 'child', stderr: 'ERROR: x\n' }]);
   const ended = await runCommand('kind', ['create', '--name', 'x'], { env: tools.env });
   t.match(ended, { exit: 1, stderr: 'ERROR: x\n' });
@@ -56,7 +56,7 @@ t.test('a child that a failed command left behind is ended', async t => {
   await until(() => tools.hanging.every(pid => !isAlive(pid)));
 });
 
-t.test('a process of another group that holds the output open does not hold us', async t => {
+t.test('a process of another group that keeps the output open does not block the result', async t => {
   const folder = t.testdir({});
   const file = join(folder, 'pid');
   const script = `const { spawn } = require('child_process');

@@ -20,7 +20,7 @@ async function left(prefix = 'kf'): Promise<string> {
   return name.replace(`${prefix}-${process.pid.toString(36)}-`, `${prefix}-${child.pid?.toString(36)}-`);
 }
 
-t.test('the clusters and files of processes that are gone, and nothing else', async t => {
+t.test('only the clusters and files of exited processes are deleted', async t => {
   const tools = new FakeTools(t);
   const [gone, bare, other] = [await left(), await left(), await left('other')];
   const living = await ownedName('kf');
@@ -42,7 +42,7 @@ t.test('the clusters and files of processes that are gone, and nothing else', as
   t.same(await tools.kind().sweep('kf'), [], 'the second time there is nothing');
 });
 
-t.test('of another host only if asked to, and only what is old', async t => {
+t.test('clusters of another host are deleted only on request, and only if they are old', async t => {
   const tools = new FakeTools(t);
   const gone = await left();
   const owner = ownerOf(gone, 'kf');
@@ -57,7 +57,7 @@ t.test('of another host only if asked to, and only what is old', async t => {
   );
 });
 
-t.test('a container in the making appears a moment later', async t => {
+t.test('a container that appears late is deleted too', async t => {
   const tools = new FakeTools(t);
   const gone = await left();
   mkdirSync(join(tools.temporary, gone));
@@ -67,7 +67,7 @@ t.test('a container in the making appears a moment later', async t => {
   t.same(tools.files, []);
 });
 
-t.test('what cannot be deleted keeps its folder, and nothing from the others', async t => {
+t.test('a cluster that cannot be deleted keeps its folder, and other clusters are still deleted', async t => {
   const tools = new FakeTools(t);
   const [stubborn, willing] = [await left(), await left()];
   for (const name of [stubborn, willing]) mkdirSync(join(tools.temporary, name));
@@ -91,7 +91,7 @@ t.test('what cannot be deleted keeps its folder, and nothing from the others', a
   t.same(tools.files, [stubborn]);
 });
 
-t.test('several that cannot be deleted are all told', async t => {
+t.test('all clusters that cannot be deleted are reported', async t => {
   const tools = new FakeTools(t);
   const names = [await left(), await left()];
   tools.containers = names.map(name => container(name));
@@ -107,7 +107,7 @@ t.test('several that cannot be deleted are all told', async t => {
   for (const name of names) t.match((error as KindError).message, name);
 });
 
-t.test('where the runtime does not answer nothing is swept, and nothing is lost', async t => {
+t.test('if the container runtime does not answer, nothing is deleted', async t => {
   const stderr = 'ERROR: failed to list clusters: command "docker ps -a" failed with error: exit status 1\n';
   const tools = new FakeTools(t, [{ tool: 'kind', args: '^get clusters', exit: 1, stderr }]);
   const gone = await left();
@@ -116,14 +116,14 @@ t.test('where the runtime does not answer nothing is swept, and nothing is lost'
   t.same(tools.files, [gone]);
 });
 
-t.test('a prefix that would mean others is refused', async t => {
+t.test('a prefix that could match other clusters is refused', async t => {
   const tools = new FakeTools(t);
   for (const prefix of ['', 'K', '-', 'abcdefghijklmn', '../'])
     await t.rejects(tools.kind().sweep(prefix), { code: 'InvalidName' });
   t.same(tools.calls, []);
 });
 
-t.test('a link is removed, not what it leads to', async t => {
+t.test('a symbolic link is removed, and its target stays', async t => {
   const tools = new FakeTools(t);
   const gone = await left();
   const own = join(tools.folder, 'own');
@@ -137,7 +137,7 @@ t.test('a link is removed, not what it leads to', async t => {
 });
 
 for (const when of ['while it makes a cluster', 'while it uses it'] as const)
-  t.test(`a process that is killed ${when}`, async t => {
+  t.test(`the cluster of a process that is killed ${when} is deleted`, async t => {
     const hangs = when === 'while it makes a cluster';
     const tools = new FakeTools(t, hangs ? [{ tool: 'kind', args: '^create', does: true, hangs: 'whatever' }] : []);
     const script = fileURLToPath(new URL('./owner.js', import.meta.url));

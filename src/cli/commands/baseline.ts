@@ -6,8 +6,8 @@ import { nameOfInput, readInput, writeOutput } from '../user-files.ts';
 export function define(command: Command): void {
   command
     .command('write <report>')
-    .description('keep what a JSON report says was wrong or could not be told; - is standard input')
-    .option('--output <file>', 'where to; without it, standard output')
+    .description('write the findings and gaps of a JSON report as a baseline; - is standard input')
+    .option('--output <file>', 'the output file (default: standard output)')
     .action(async (path: string, { output }: { readonly output?: string }) => {
       const baseline = parseBaseline(await readInput(path), nameOfInput(path));
       const text = `${JSON.stringify(baseline, undefined, 2)}\n`;

@@ -38,7 +38,7 @@ complete -c kubefault -f -a '(_kubefault)'
 
 export function define(command: Command): void {
   command
-    .addArgument(new Argument('<shell>', 'for which').choices(Object.keys(scripts)))
+    .addArgument(new Argument('<shell>', 'the shell').choices(Object.keys(scripts)))
     .addHelpText(
       'after',
       `
@@ -47,7 +47,7 @@ Examples:
   kubefault completion zsh > "\${fpath[1]}/_kubefault"
   kubefault completion fish > ~/.config/fish/completions/kubefault.fish
 
-kubectl fault completes as soon as kubectl_complete-fault is on the PATH: the package brings it.`,
+Completion for kubectl fault needs kubectl_complete-fault on the PATH. The package includes this command.`,
     )
     .action((shell: string) => {
       process.stdout.write(scripts[shell] ?? '');

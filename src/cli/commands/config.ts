@@ -14,8 +14,8 @@ interface Flags extends Omit<BundleFlags, 'config'> {
 
 export function define(command: Command): void {
   bundleOptions(command.command('validate'))
-    .argument('[file]', 'default: the nearest one upwards')
-    .description('hold a configuration, with all that it names, to what a run would say of it')
+    .argument('[file]', 'default: the nearest configuration file in this folder or a parent folder')
+    .description('validate a configuration and the files that it references')
     .action(async (file: string | undefined, flags: Flags) => {
       const bundle = await load(file, flags);
       const { baseline, onlyNew, waivers } = await runTermsOf(bundle, [], {});
@@ -33,9 +33,9 @@ export function define(command: Command): void {
       process.stdout.write(`✓ ${nameOf(bundle)}: ${about.join(', ')}\n`);
     });
   bundleOptions(command.command('print'))
-    .argument('[file]', 'default: the nearest one upwards')
-    .description('print what a run would take from the configuration, with what it leaves to the defaults')
-    .addOption(new Option('-o, --output <format>', 'how').choices(['yaml', 'json']).default('yaml'))
+    .argument('[file]', 'default: the nearest configuration file in this folder or a parent folder')
+    .description('print the effective configuration, including defaults')
+    .addOption(new Option('-o, --output <format>', 'the output format').choices(['yaml', 'json']).default('yaml'))
     .action(async (file: string | undefined, flags: Flags & { readonly output: 'yaml' | 'json' }) => {
       const bundle = await load(file, flags);
       const profile = defaultProfile(bundle.config.namespaces);

@@ -17,12 +17,14 @@ export function define(command: Command, setExitCode: (exit: number) => void): v
   command
     .argument('<old>', 'the JSON report of the earlier run; - is standard input')
     .argument('<new>', 'the JSON report of the later run')
-    .addOption(new Option('-o, --output <format>', 'how').choices(['text', 'markdown', 'json']).default('text'))
-    .addOption(envOption('--webhook <url>', 'also post the difference there'))
+    .addOption(
+      new Option('-o, --output <format>', 'the output format').choices(['text', 'markdown', 'json']).default('text'),
+    )
+    .addOption(envOption('--webhook <url>', 'also post the difference to this URL'))
     .addOption(
       envOption(
         '--webhook-format <format>',
-        'what the webhook reads (default: slack for hooks.slack.com, or json)',
+        'the payload format (default: slack for hooks.slack.com, or json)',
       ).choices(webhookFormats),
     )
     .action(async (before: string, after: string, { output, webhook, webhookFormat }: Flags) => {

@@ -32,24 +32,27 @@ export function define(command: Command, setExitCode: (exit: number) => void): v
   command
     .optionsGroup('What blocks:')
     .addOption(
-      envOption('--fail-on <severity>', 'the least severity that blocks (default: high)').choices([
+      envOption('--fail-on <severity>', 'the lowest severity that blocks (default: high)').choices([
         ...severities,
         'never',
       ]),
     )
     .optionsGroup('What is printed:')
     .addOption(
-      new Option('-o, --output <format>', 'text; yaml: just the roles that are missing; json: everything')
+      new Option('-o, --output <format>', 'text; yaml: only the missing roles; json: everything')
         .choices(['text', 'json', 'yaml'])
         .default('text'),
     )
     .addOption(envOption('--color <when>', 'colours in the text').choices(['auto', 'always', 'never']).default('auto'))
-    .option('--name <name>', 'of the roles that are missing', 'kubefault-missing')
+    .option('--name <name>', 'the name of the missing roles', 'kubefault-missing')
     .optionsGroup('What is accepted:')
-    .option('--write-waivers <file>', 'draft waivers for what is denied; the file must not exist yet')
-    .option('--owner <name>', 'who answers for these waivers; empty: to be filled in')
+    .option('--write-waivers <file>', 'draft waivers for denied permissions; the file must not exist yet')
+    .option('--owner <name>', 'the owner of these waivers (default: empty, to be filled in)')
     .addOption(
-      new Option('--until <date>', 'how long they last, 2027-01-31; empty: to be filled in').argParser(validDate),
+      new Option(
+        '--until <date>',
+        'when these waivers expire, such as 2027-01-31 (default: empty, to be filled in)',
+      ).argParser(validDate),
     )
     .optionsGroup('Limits:');
   requestOptions(command).action(async (checks: readonly string[], flags: Flags) =>
@@ -59,7 +62,7 @@ export function define(command: Command, setExitCode: (exit: number) => void): v
 
 function validDate(value: string): string {
   if (!/^\d{4}-\d\d-\d\d(T.+(Z|[+-]\d\d:\d\d))?$/.test(value) || Number.isNaN(Date.parse(value)))
-    throw new InvalidArgumentError('It takes a day such as 2027-01-31, or a time such as 2027-01-31T18:00:00Z.');
+    throw new InvalidArgumentError('Expected a date such as 2027-01-31, or a time such as 2027-01-31T18:00:00Z.');
   return value;
 }
 
@@ -70,7 +73,7 @@ async function diagnose(checks: readonly string[], flags: Flags): Promise<Diagno
   const planned = plan(registered, selection, readForRun(config));
   if (flags.writeWaivers !== undefined) validateDraftPath(flags.writeWaivers);
   else if (flags.owner !== undefined || flags.until !== undefined)
-    throw failure('ERR_USAGE', { detail: '--owner and --until fill in --write-waivers <file>', command: 'doctor' });
+    throw failure('ERR_USAGE', { detail: '--owner and --until need --write-waivers <file>', command: 'doctor' });
 
   const { openAccessReview } = await import('../../sources/live/access-review.ts');
   const review = await openAccessReview(liveOptions(flags, config, 'doctor', new AbortController().signal));
@@ -112,11 +115,11 @@ async function writeWaivers(path: string, { inconclusive }: Diagnosis, flags: Fl
   const waivers = draftWaivers(inconclusive, flags);
   const say = (text: string): boolean => process.stderr.write(`kubefault: ${text}\n`);
   if (waivers.length === 0) {
-    say(`nothing is denied that would turn a check inconclusive: ${path} was not written`);
+    say(`no denied permission would make a check inconclusive: ${path} was not written`);
     return;
   }
   await writeDraft(path, waivers);
   const empty = (['owner', 'until'] as const).filter(member => !flags[member]);
-  const request = empty.length > 0 ? `; fill in ${empty.join(' and ')}, or it is refused` : '';
+  const request = empty.length > 0 ? `; fill in ${empty.join(' and ')}, or the file is refused` : '';
   say(`${plural(waivers.length, 'waiver')} drafted in ${path}${request}`);
 }

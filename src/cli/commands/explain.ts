@@ -34,15 +34,20 @@ interface Flags extends TargetFlags, SelectionFlags, BundleFlags {
 
 export function define(command: Command, setExitCode: (exit: number) => void): void {
   bundleOptions(command)
-    .argument('<check>', 'the id: service/no-ready-endpoints')
-    .option('--on <object>', 'what the check reads, applies and reports there: "Pod shop/web-1"')
+    .argument('<check>', 'the id of the check, such as service/no-ready-endpoints')
+    .option('--on <object>', 'trace what the check reads and reports for one object: "Pod shop/web-1"')
     .optionsGroup('With --on:');
   targetOptions(command)
     .addOption(
-      oneClusterOption('--snapshot <path>', 'a recording in place of a cluster').conflicts(['kubeconfig', 'context']),
+      oneClusterOption('--snapshot <path>', 'read a recording instead of a cluster').conflicts([
+        'kubeconfig',
+        'context',
+      ]),
     )
-    .addOption(envOption('--captured-at <time>', 'when the recording ended, as for kubefault run'))
-    .addOption(envOption('--history <file>', 'an earlier recording of the same cluster, for checks that compare'));
+    .addOption(envOption('--captured-at <time>', 'when the recording was made, as for kubefault run'))
+    .addOption(
+      envOption('--history <file>', 'an earlier recording of the same cluster, for checks that compare two times'),
+    );
   requestOptions(capabilityDetailOptions(capabilityOptions(command))).action(async (id: string, flags: Flags) => {
     const bundle = await loadBundle(flags);
     const found = bundle.registered.find(entry => entry.id === id);

@@ -20,23 +20,25 @@ interface Flags {
 export function define(command: Command, setExitCode: (exit: number) => void): void {
   const withCommonOptions = (subcommand: Command): Command =>
     subcommand
-      .addOption(envOption('--name <name>', 'of the cluster').default('kubefault'))
+      .addOption(envOption('--name <name>', 'the name of the cluster').default('kubefault'))
       .addOption(envOption('-q, --quiet', 'no progress on standard error'));
   withCommonOptions(command.command('up [config]'))
-    .description('make a cluster; the file is one of kind, default: one node')
-    .addOption(envOption('--image <image>', 'node image: decides the version of Kubernetes'))
-    .addOption(envOption('--wait <duration>', 'until all Nodes have to be ready; 0s does not wait').default('5m'))
-    .option('--kubeconfig <file>', 'write a kubeconfig of its own; yours is never touched')
+    .description('create a cluster from a kind configuration file (default: one node)')
+    .addOption(envOption('--image <image>', 'the node image, which determines the Kubernetes version'))
+    .addOption(
+      envOption('--wait <duration>', 'how long to wait until all Nodes are Ready; 0s does not wait').default('5m'),
+    )
+    .option('--kubeconfig <file>', 'write a separate kubeconfig; your default kubeconfig is never changed')
     .action(async (config: string | undefined, flags: Flags) =>
       setExitCode(await withKind(flags, kind => up(kind, config, flags))),
     );
   withCommonOptions(command.command('load <image...>'))
-    .description('load images of this machine, or archives of docker save, into all nodes')
+    .description('load local images, or archives from docker save, into all nodes')
     .action(async (images: readonly string[], flags: Flags) =>
       setExitCode(await withKind(flags, kind => load(kind, images, flags))),
     );
   withCommonOptions(command.command('logs <folder>'))
-    .description('write the logs of all nodes and their Pods')
+    .description('export the logs of all nodes and their Pods')
     .action(async (folder: string, flags: Flags) =>
       setExitCode(await withKind(flags, kind => kind.exportLogs(flags.name, folder))),
     );

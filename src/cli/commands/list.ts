@@ -21,8 +21,10 @@ export function define(command: Command): void {
     .argument('[check...]', 'layers, ids or globs: dns, "node/*-pressure" (default: all)')
     .addOption(new Option('--profile <name>', 'only checks of this profile').choices(['platform', 'workloads']))
     .addOption(new Option('--severity <severity>', 'only checks of this severity').choices(severities))
-    .option('--all', 'also the failure modes that no check decides, and why')
-    .addOption(new Option('-o, --output <format>', 'how').choices(['table', 'json', 'name']).default('table'))
+    .option('--all', 'also list the failure modes without a check, with the reason')
+    .addOption(
+      new Option('-o, --output <format>', 'the output format').choices(['table', 'json', 'name']).default('table'),
+    )
     .action(async (patterns: readonly string[], { output, all, profile, severity, ...flags }: Flags) => {
       const bundle = await loadBundle(flags);
       const rows = all ? failureModes(bundle) : checks(bundle, output);

@@ -11,13 +11,16 @@ import { writePackage } from '../new-package.ts';
 export function define(command: Command): void {
   command
     .command('check <id>')
-    .description('write check, contract, fixtures and page of a new check')
-    .option('--dir <folder>', 'the folder of checks, or with --resource of the package (default: checks, or .)')
-    .option('--resource <id>', 'write a package with a check of a custom resource: cert-manager.io/v1/Certificate')
+    .description('create the code, contract, fixtures and README of a new check')
+    .option(
+      '--dir <folder>',
+      'the folder of the checks (default: checks), or with --resource the folder of the package (default: .)',
+    )
+    .option('--resource <id>', 'create a package with a check for a custom resource: cert-manager.io/v1/Certificate')
     .action(async (id: string, flags: { readonly dir?: string; readonly resource?: string }) => {
       if (!/^[a-z][a-z0-9-]*\/[a-z][a-z0-9-]*$/.test(id))
         throw failure('ERR_USAGE', {
-          detail: `a check is called <layer>/<what-is-wrong> in lower case, such as storage/volume-unbacked; found "${id}"`,
+          detail: `a check id has the form <layer>/<what-is-wrong> in lower case, such as storage/volume-unbacked; found "${id}"`,
           command: 'new check',
         });
       if (flags.resource !== undefined) {
@@ -60,9 +63,9 @@ function stepsForPackage(folder: string, id: string, written: readonly string[],
   return [
     `Wrote ${written.length} files: ${written.slice(0, 4).join(', ')} and more.`,
     ...kept.map(
-      file => `Kept ${file}, which was there before.${file === 'index.ts' ? ` Add ${id} to its checks.` : ''}`,
+      file => `Kept ${file}, which already existed.${file === 'index.ts' ? ` Add ${id} to its checks.` : ''}`,
     ),
-    'The check says whether the condition Ready is true. Make it yours, and try it:',
+    'The check tests whether the condition Ready is true. Adapt the check, and try it:',
     `  ${inFolder}npx tsc --noEmit           # needs: npm install --save-dev typescript`,
     `  ${inFolder}npx kubefault verify checks`,
     `  ${inFolder}npx kubefault run --plugin . "*:${id}"`,
@@ -74,10 +77,10 @@ function nextSteps(dir: string, id: string): string[] {
   const target = join(dir, id);
   const isBuiltin = resolve(dir) === join(packageRoot, 'checks');
   return [
-    `Wrote ${target}: a working check that says whether a Deployment is paused. Make it yours:`,
-    `  1. ${join(target, 'fixtures')}: what the fault looks like, what only looks like it`,
-    `  2. ${join(target, 'contract.ts')}: what must be said of each`,
-    `  3. ${join(target, 'check.ts')}: until this holds: kubefault verify ${dir} ${id}`,
+    `Wrote ${target}: a working check that tests whether a Deployment is paused. Adapt these files:`,
+    `  1. ${join(target, 'fixtures')}: objects with the fault, and similar healthy objects`,
+    `  2. ${join(target, 'contract.ts')}: the expected result for each fixture`,
+    `  3. ${join(target, 'check.ts')}: edit until this command passes: kubefault verify ${dir} ${id}`,
     ...(isBuiltin ? ['  4. npm run generate, then the tests that CONTRIBUTING.md names'] : []),
   ];
 }

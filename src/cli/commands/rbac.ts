@@ -14,8 +14,8 @@ interface Flags extends SelectionFlags, BundleFlags {
 
 export function define(command: Command): void {
   selectionOptions(bundleOptions(command))
-    .option('--record', 'what a recording needs: every built-in resource, for checks to come')
-    .option('--name <name>', 'of the roles', 'kubefault')
+    .option('--record', 'print the role for a recording, which reads every built-in resource')
+    .option('--name <name>', 'the name of the roles', 'kubefault')
     .action(async (checks: readonly string[], flags: Flags) => {
       const { config, registered } = await loadBundle(flags);
       const selection = selectionOf(checks, flags, config);

@@ -52,7 +52,7 @@ function ofClusters(reports: readonly Report[], names: readonly string[] | undef
   const unknown = names.find(name => !reports.some(report => isOf(report, name)));
   if (unknown !== undefined)
     throw failure('ERR_USAGE', {
-      detail: `no report is of ${unknown}; there are ${reports.map(({ cluster }) => cluster).join(', ')}`,
+      detail: `there is no report for cluster ${unknown}; available: ${reports.map(({ cluster }) => cluster).join(', ')}`,
       command: 'report',
     });
   return reports.filter(report => names.some(name => isOf(report, name)));

@@ -37,7 +37,7 @@ const examples = `Examples:
 `;
 
 const variables = `
-Each option with a long name has a variable: KUBEFAULT_REQUEST_TIMEOUT=90s is --request-timeout 90s.`;
+Each long option has an environment variable: KUBEFAULT_REQUEST_TIMEOUT=90s is --request-timeout 90s.`;
 
 type Interruption = ReturnType<typeof listenForSignals>;
 
@@ -86,7 +86,7 @@ async function runAndReport(
   if (!flags.dryRun) await removeOldReports(reports, [...inputsOf(flags), baselinePath(bundle)]);
   if (flags.capturedAt !== undefined && flags.snapshot === undefined)
     throw failure('ERR_USAGE', {
-      detail: '--captured-at says when a --snapshot was recorded, and there is none',
+      detail: '--captured-at needs a --snapshot',
       command: 'run',
     });
   const recording = flags.snapshot === undefined ? undefined : await openRecording(flags.snapshot, flags.capturedAt);
@@ -138,7 +138,7 @@ function printPlan({ selected, notSelected, resources, documents }: Plan): void 
   for (const { id } of selected) process.stdout.write(`run   ${id}\n`);
   for (const { check, reason } of notSelected) process.stdout.write(`leave ${check}: ${reason}\n`);
   for (const { id } of resources) process.stdout.write(`list  ${id}\n`);
-  for (const { id } of documents) process.stdout.write(`read  ${id}, where it is needed\n`);
+  for (const { id } of documents) process.stdout.write(`read  ${id}, if needed\n`);
 }
 
 /** The flags, checks and recordings that the runs on all clusters share. */

@@ -45,36 +45,41 @@ interface Flags extends BundleFlags {
 export function define(command: Command, setExitCode: (exit: number) => void): void {
   const run = command
     .command('run [scenario...]')
-    .description('healthy, broken, repaired: names of scenarios, or checks that they prove; default: all');
+    .description(
+      'test that checks pass, fail after a fault, and pass after the repair; give scenario names or check ids (default: all)',
+    );
   bundleOptions(run)
     .addOption(
       envOption('--image <image>', 'node image of kind (repeatable: each scenario runs on each)').argParser(repeatable),
     )
-    .option('--load <image>', 'load an image of this machine into new clusters (repeatable)', repeatable)
+    .option('--load <image>', 'load a local image into new clusters (repeatable)', repeatable)
     .addOption(probeImageOption())
     .addOption(
-      envOption('--kind-cluster <name>', 'break this cluster, in place of new ones').conflicts(['image', 'jobs']),
+      envOption('--kind-cluster <name>', 'break this existing cluster instead of new clusters').conflicts([
+        'image',
+        'jobs',
+      ]),
     )
     .addOption(envOption('--grace <duration>', 'cap the grace of every check; 0s needs no waiting'))
-    .addOption(envOption('--jobs <number>', 'clusters at a time').argParser(parseCount).default(1))
+    .addOption(envOption('--jobs <number>', 'how many clusters run in parallel').argParser(parseCount).default(1))
     .addOption(
-      envOption('--together <number>', 'scenarios at a time on one cluster, of those that stay in their namespace')
+      envOption('--together <number>', 'how many namespaced scenarios run in parallel on one cluster')
         .argParser(parseCount)
         .default(1),
     )
     .addOption(envOption('--repeat <number>', 'how often each scenario runs').argParser(parseCount).default(1))
     .addOption(envOption('--within <duration>', 'time limit of each phase'))
-    .option('--changed <ref>', 'those that prove what has changed since a commit of git')
-    .option('--markdown <file>', 'write the table check by version')
-    .option('--json <file>', 'write it as JSON')
-    .option('--add', 'add to what the file of --json holds, for scenarios that have not changed since')
+    .option('--changed <ref>', 'only scenarios affected by changes since a git commit')
+    .option('--markdown <file>', 'write the results as a Markdown table of checks and Kubernetes versions')
+    .option('--json <file>', 'write the results as JSON')
+    .option('--add', 'keep the earlier results in the --json file for unchanged scenarios')
     .option('--record', 'write the broken cluster to recording.tar.gz in the folder of each scenario')
     .option(
       '--fixtures <folder>',
       'write a fixture for each check that fails, as <folder>/<check>/fixtures/fail-<scenario>.yaml',
     )
     .action(async (names: readonly string[], flags: Flags) => setExitCode(await runSelected(names, flags)));
-  bundleOptions(command.command('list').description('the scenarios and the checks that they prove')).action(
+  bundleOptions(command.command('list').description('list the scenarios and the checks that they prove')).action(
     async (flags: Flags) => setExitCode(await list(flags)),
   );
 }
@@ -95,7 +100,7 @@ async function runSelected(names: readonly string[], flags: Flags): Promise<Exit
     const all = await findScenarios(bundle.plugins);
     const selected = await select(all, names, flags.changed, bundle);
     if (selected.length === 0) {
-      process.stderr.write(`nothing that a scenario proves has changed since ${flags.changed}\n`);
+      process.stderr.write(`no scenario is affected by changes since ${flags.changed}\n`);
       return 0;
     }
     const earlierProofs = flags.add ? await proofsIn(flags.json) : undefined;
@@ -175,7 +180,7 @@ async function runAndPrint(
 async function proofsIn(path: string | undefined): Promise<Proofs> {
   const usageError = (reason: string): Error =>
     failure('ERR_USAGE', { detail: `--add: ${reason}`, command: 'scenario run' });
-  if (path === undefined) throw usageError('give the file to add to, as --json');
+  if (path === undefined) throw usageError('--add needs --json <file>');
   if (!existsSync(path)) return {};
   try {
     const { scenarios } = JSON.parse(await readFile(path, 'utf8')) as Partial<Matrix>;
@@ -185,7 +190,7 @@ async function proofsIn(path: string | undefined): Promise<Proofs> {
   } catch {
     // The error below covers invalid JSON too.
   }
-  throw usageError(`${path} is no file that scenario run --json wrote`);
+  throw usageError(`${path} was not written by scenario run --json`);
 }
 
 /** Prints the phase of each scenario whenever the phase or its progress changes. */
@@ -220,7 +225,8 @@ function validateExpectations({ name, scenario }: FoundScenario, registered: Bun
     const messages = Object.keys(registered.find(({ id }) => id === check)?.check.messages ?? {});
     if (messages.length === 0) throw refused(`there is no check ${check}`);
     const unknown = findings.flatMap(({ message }) => message).find(message => !messages.includes(message));
-    if (unknown !== undefined) throw refused(`${check} has no message ${unknown}: it has ${messages.join(', ')}`);
+    if (unknown !== undefined)
+      throw refused(`${check} has no message ${unknown}; its messages are ${messages.join(', ')}`);
   }
 }
 
@@ -264,7 +270,7 @@ async function writeFixtures(
     const entry = registered.find(({ id }) => id === check);
     const objects = scenarioFixture(found.scenario, entry, ran.broken);
     if (!objects) {
-      process.stderr.write(`${check}: no fixture, as it does not fail on one look alone\n`);
+      process.stderr.write(`${check}: no fixture, because the check does not fail on a single snapshot\n`);
       continue;
     }
     const folderOfCheck = check.replace(/^[^/:]+:/, '');
@@ -272,7 +278,7 @@ async function writeFixtures(
     const header = `# Recorded from scenario ${ran.scenario}`;
     const isWrittenByHand = existsSync(path) && !(await readFile(path, 'utf8')).startsWith(header);
     if (isWrittenByHand) {
-      process.stderr.write(`${check}: ${path} is there already, and not recorded: it is left as it is\n`);
+      process.stderr.write(`${check}: ${path} already exists and is handwritten, so it was not overwritten\n`);
       continue;
     }
     await mkdir(dirname(path), { recursive: true });

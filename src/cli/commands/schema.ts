@@ -15,7 +15,7 @@ const files: Readonly<Record<string, string>> = {
 
 export function define(command: Command): void {
   bundleOptions(command)
-    .addArgument(new Argument('<name>', 'of what').choices(['config', ...Object.keys(files)]))
+    .addArgument(new Argument('<name>', 'the type of file').choices(['config', ...Object.keys(files)]))
     .action(async (name: string, flags: BundleFlags) => {
       process.stdout.write(
         name === 'config' ? await configSchemaText(flags) : readFileSync(join(packageRoot, files[name] ?? ''), 'utf8'),

@@ -46,14 +46,16 @@ interface Flags extends SelectionFlags, TargetFlags, BundleFlags {
 export function define(command: Command, setExitCode: (exit: number) => void): void {
   const create = command
     .command('create <file>')
-    .description('record a cluster, redacted: every resource that some check may read, logs, health')
-    .addHelpText('after', '\nkubefault rbac --record prints the least role for it.');
+    .description(
+      'write a redacted recording of a cluster: all resources that checks can read, logs and health endpoints',
+    )
+    .addHelpText('after', '\nkubefault rbac --record prints the smallest role that this command needs.');
   selectionOptions(bundleOptions(targetOptions(create)))
     .addOption(
-      oneClusterOption('--snapshot <path>', 'another recording, such as a support bundle, in place of a cluster'),
+      oneClusterOption('--snapshot <path>', 'read another recording, such as a support bundle, instead of a cluster'),
     )
-    .addOption(envOption('--settle <duration>', 'look again until what is young has settled (default: 0s)'))
-    .addOption(envOption('--trim <folder>', 'also write a fixture for each check that fails: only what it rests on'))
+    .addOption(envOption('--settle <duration>', 'how long to wait for young problems to settle (default: 0s)'))
+    .addOption(envOption('--trim <folder>', 'also write a minimal fixture for each check that fails'))
     .addOption(envOption('-q, --quiet', 'no progress on standard error'));
   requestOptions(capabilityDetailOptions(create)).action(
     async (file: string, checks: readonly string[], flags: Flags) =>
@@ -61,20 +63,27 @@ export function define(command: Command, setExitCode: (exit: number) => void): v
   );
   selectionOptions(bundleOptions(command.command('script')))
     .description('print a script that records a cluster with kubectl alone, where kubefault cannot run')
-    .addOption(new Option('--shell <name>', 'that runs the script').choices(['sh', 'powershell']).default('sh'))
-    .addHelpText('after', '\nWhat the script writes is not redacted: snapshot create FILE --snapshot FOLDER does that.')
+    .addOption(
+      new Option('--shell <name>', 'the shell that runs the script').choices(['sh', 'powershell']).default('sh'),
+    )
+    .addHelpText(
+      'after',
+      '\nThe output of the script is not redacted. To redact it: snapshot create FILE --snapshot FOLDER',
+    )
     .action((checks: readonly string[], flags: ScriptFlags) => printScript(checks, flags));
   command
     .command('show <file>')
-    .description('what a recording holds, and what is missing in it')
+    .description('show what a recording contains, and what is missing')
     .action(async (file: string) => setExitCode(await show(file)));
   command
     .command('verify <file>')
-    .description('hold a recording of kubefault to its digests')
+    .description('verify the checksums of a kubefault recording')
     .action(async (file: string) => {
       const { openKubefaultRecording } = await import('../../sources/recording/kubefault-recording-reader.ts');
       const { manifest } = await openKubefaultRecording(file);
-      process.stdout.write(`${file} is whole: ${plural(manifest.files.length, 'file')}, ${oneLine(manifest.target)}\n`);
+      process.stdout.write(
+        `${file} is complete: ${plural(manifest.files.length, 'file')}, ${oneLine(manifest.target)}\n`,
+      );
       setExitCode(0);
     });
 }
@@ -161,7 +170,7 @@ async function writeFixtures(
     const objects = fixtureOf(check, evidence.tables, evidence.documents.all(), keeps);
     const path = join(folder, `${id.replaceAll(/[/:]/g, '-')}.yaml`);
     if (!objects) {
-      process.stderr.write(`${id}: no fixture, as it does not fail on one look alone\n`);
+      process.stderr.write(`${id}: no fixture, because the check does not fail on a single snapshot\n`);
       continue;
     }
     const header = `# Recorded: ${id} on ${oneLine(source.target)}\n`;
@@ -205,5 +214,5 @@ function describeDocuments(documents: Manifest['documents']): string {
   const gaps = documents.flatMap(({ gap }) => gap ?? []);
   const [first] = gaps;
   const read = documents.length - gaps.length;
-  return first ? `${read}, and ${gaps.length} that could not be had: ${first.detail}` : String(read);
+  return first ? `${read}, and ${gaps.length} that could not be read: ${first.detail}` : String(read);
 }

@@ -9,9 +9,9 @@ import { changedVerdicts, type Lock } from '../../testing/lock.ts';
 
 export function define(command: Command, setExitCode: (exit: number) => void): void {
   command
-    .argument('[path]', 'a folder of checks: ./checks; without it, the checks of kubefault itself')
-    .argument('[check...]', 'ids or globs: these alone, and not the lock')
-    .option('--write-lock', 'keep the verdicts of all fixtures: a lock.json in the folder of each check')
+    .argument('[path]', 'a folder of checks, such as ./checks (default: the built-in checks)')
+    .argument('[check...]', 'ids or globs: verify only these checks, and skip the lock')
+    .option('--write-lock', 'write the verdicts of all fixtures to lock.json in the folder of each check')
     .action(
       async (path: string | undefined, checks: readonly string[], { writeLock }: { readonly writeLock?: boolean }) =>
         setExitCode(await verify(path ?? builtinChecks, checks, writeLock ?? false)),
@@ -20,9 +20,12 @@ export function define(command: Command, setExitCode: (exit: number) => void): v
 
 /** Tests the laws of these checks, or of all checks with their locks. Returns 0 if everything holds, and else 1. */
 async function verify(root: string, checks: readonly string[], writeLock: boolean): Promise<0 | 1> {
-  if (!existsSync(root)) throw failure('ERR_CONTRACT', { place: root, reason: 'there is no such folder of checks' });
+  if (!existsSync(root)) throw failure('ERR_CONTRACT', { place: root, reason: 'the folder of checks does not exist' });
   if (writeLock && checks.length > 0)
-    throw failure('ERR_USAGE', { detail: '--write-lock keeps the verdicts of all checks', command: 'verify' });
+    throw failure('ERR_USAGE', {
+      detail: '--write-lock applies to all checks, and cannot be combined with check ids',
+      command: 'verify',
+    });
   const locks: Record<string, Lock> = {};
   let lawsHold = true;
   const patterns = checks.map(patternOf);
@@ -41,7 +44,7 @@ async function verify(root: string, checks: readonly string[], writeLock: boolea
   if (Object.keys(locks).length === 0)
     throw failure('ERR_CONTRACT', {
       place: root,
-      reason: `it holds no ${checks.join(' or ') || '<layer>/<name>'}/check.ts`,
+      reason: `the folder contains no ${checks.join(' or ') || '<layer>/<name>'}/check.ts`,
     });
   // Locks cover all checks of the folder.
   const problems = checks.length > 0 ? [] : await compareOrWriteLocks(root, locks, writeLock);
@@ -70,7 +73,7 @@ async function compareOrWriteLocks(
   const removedFile = await writeLocks(root, now);
   if (removedFile !== undefined)
     process.stdout.write(
-      `${removedFile} is removed: its verdicts are now in a lock.json in the folder of each check\n`,
+      `${removedFile} was removed: its verdicts are now in a lock.json in the folder of each check\n`,
     );
   return [];
 }

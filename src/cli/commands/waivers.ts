@@ -10,8 +10,8 @@ import { type BundleFlags, bundleOptions, loadBundle, loadWaivers } from '../loa
 
 export function define(command: Command, setExitCode: (exit: number) => void): void {
   bundleOptions(command.command('lint'))
-    .argument('[file]', 'a file of waivers; without it, those of the configuration')
-    .description('say which are over or too broad; 1 if there are any')
+    .argument('[file]', 'a waivers file (default: the waivers of the configuration)')
+    .description('report waivers that have expired or are too broad; exit code 1 if there are any')
     .action(async (file: string | undefined, flags: BundleFlags) => {
       const waivers = await load(file, flags);
       const complaints = complaintsOf(waivers);
@@ -21,9 +21,9 @@ export function define(command: Command, setExitCode: (exit: number) => void): v
       setExitCode(complaints.length > 0 ? 1 : 0);
     });
   bundleOptions(command.command('list'))
-    .argument('[file]', 'a file of waivers; without it, those of the configuration')
-    .description('print them, those that end first at the top')
-    .addOption(new Option('-o, --output <format>', 'how').choices(['text', 'json']).default('text'))
+    .argument('[file]', 'a waivers file (default: the waivers of the configuration)')
+    .description('list the waivers, sorted by expiry')
+    .addOption(new Option('-o, --output <format>', 'the output format').choices(['text', 'json']).default('text'))
     .action(async (file: string | undefined, flags: BundleFlags & { readonly output: 'text' | 'json' }) => {
       const waivers = (await load(file, flags)).toSorted(
         (a, b) => (waiverEnd(a.until) ?? 0) - (waiverEnd(b.until) ?? 0),

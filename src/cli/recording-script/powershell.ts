@@ -23,10 +23,10 @@ export const powershellScript = (
   requests: readonly Request[],
   hasLogs: boolean,
 ): string => `# Records a Kubernetes cluster with kubectl. Usage: .\\record.ps1 [FOLDER] [-Context CONTEXT]
-# Judge the folder on any machine: kubefault run --snapshot FOLDER
+# Examine the folder on any machine: kubefault run --snapshot FOLDER
 #
-# NOTHING IS REDACTED. The folder holds ConfigMaps, environment variables and logs as they are.
-# Make a redacted recording before you hand anything on: kubefault snapshot create redacted.tar.gz --snapshot FOLDER
+# NOTHING IS REDACTED. The folder contains ConfigMaps, environment variables and logs as they are.
+# Create a redacted recording before you share anything: kubefault snapshot create redacted.tar.gz --snapshot FOLDER
 param([string]$Folder = 'kubefault-recording', [string]$Context = '')
 $flags = @()
 if ($Context -ne '') { $flags = @('--context', $Context) }

@@ -22,10 +22,10 @@ export const shScript = (
   namespaces: readonly string[],
 ): string => `#!/bin/sh
 # Records a Kubernetes cluster with kubectl. Usage: sh record.sh [FOLDER]
-# Judge the folder on any machine: kubefault run --snapshot FOLDER
+# Examine the folder on any machine: kubefault run --snapshot FOLDER
 #
-# NOTHING IS REDACTED. The folder holds ConfigMaps, environment variables and logs as they are.
-# Make a redacted recording before you hand anything on: kubefault snapshot create redacted.tar.gz --snapshot FOLDER
+# NOTHING IS REDACTED. The folder contains ConfigMaps, environment variables and logs as they are.
+# Create a redacted recording before you share anything: kubefault snapshot create redacted.tar.gz --snapshot FOLDER
 #
 # KUBECTL is the command to run, with its flags: KUBECTL='kubectl --context staging' sh record.sh
 set -u

@@ -125,7 +125,7 @@ function article(
   ]);
   const effects =
     explained > 0 &&
-    markup`<details open><summary>What follows from it: ${plural(explained, 'finding')}</summary>${treeList(branches, run, anchors, { left: mostEffects })}</details>`;
+    markup`<details open><summary>Effects of this cause: ${plural(explained, 'finding')}</summary>${treeList(branches, run, anchors, { left: mostEffects })}</details>`;
   const data = markup`data-kind="cause" data-status="${status}" data-severity="${severity}"`;
   return markup`<article class="cause ${status}" id="${id}" aria-labelledby="${id}-title" ${data}>
 <h${level} id="${id}-title">${title}</h${level}>

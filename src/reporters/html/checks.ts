@@ -52,7 +52,7 @@ function legend(): Markup {
 
 function tableOf(cases: readonly Case[], context: RowContext): Markup {
   const sorted = cases.toSorted((a, b) => order.indexOf(a.status) - order.indexOf(b.status));
-  const caption = `${plural(cases.length, 'check')}, what blocks first`;
+  const caption = `${plural(cases.length, 'check')}, blocking checks first`;
   return markup`<div class="wide"><table class="checks stacked"><caption>${caption}</caption>
 <thead><tr>${columns.map(name => markup`<th scope="col"${classOf(name)}>${name}</th>`)}</tr></thead>
 ${sorted.map(testCase => rowOf(testCase, context))}</table></div>`;

@@ -37,10 +37,10 @@ ${[
 
 /** Says whether the run saw everything. Undefined: it did not, and the lists below say what is missing. */
 function introductionOf({ reads, checks, end }: WholeRun): string | undefined {
-  if (end.interrupted) return 'The run was interrupted: what had not been read by then is missing.';
+  if (end.interrupted) return 'The run was interrupted, so some evidence was not read.';
   if (reads.length === 0) return 'Nothing was read.';
   const isWhole = reads.every(({ gaps }) => gaps.length === 0) && !checks.some(({ result }) => isIncomplete(result));
-  return isWhole ? 'All that was asked for was seen in full.' : undefined;
+  return isWhole ? 'All requested evidence was read completely.' : undefined;
 }
 
 /** What was not seen, with the remedies. Undefined: there are no gaps. */
@@ -115,7 +115,7 @@ function notSelectedTable({ start }: WholeRun): Markup | undefined {
 function evidenceTable({ reads }: WholeRun): Markup | undefined {
   if (reads.length === 0) return undefined;
   const partial = reads.filter(({ gaps }) => gaps.length > 0).length;
-  const completeness = partial === 0 ? 'each in full' : `${partial} not in full`;
+  const completeness = partial === 0 ? 'all complete' : `${partial} incomplete`;
   const rows = reads.map(({ resource, count, gaps }) => {
     const reasons = [...new Set(gaps.map(({ reason }) => reason))].join(', ');
     const isWhole = gaps.length === 0 ? 'yes' : markup`<strong>no</strong>: ${reasons}`;
@@ -128,7 +128,7 @@ function evidenceTable({ reads }: WholeRun): Markup | undefined {
   const heads = [
     markup`<th scope="col">Resource or document</th>`,
     markup`<th scope="col" class="number">Seen</th>`,
-    markup`<th scope="col">In full</th>`,
+    markup`<th scope="col">Complete</th>`,
   ];
   const summary = `All that was read: ${plural(reads.length, 'kind')} of objects and documents, ${completeness}`;
   return markup`<details><summary>${summary}</summary>

@@ -8,7 +8,7 @@ export const mostRows = 500;
 export function leftOut(count: number, what: string): Markup | undefined {
   if (count <= 0) return undefined;
   const command = markup`<code>--reporter json=report.json</code>`;
-  return markup`<p class="left-out">${plural(count, `more ${what}`)} left out of this page. The JSON report has them all: ${command}</p>`;
+  return markup`<p class="left-out">${plural(count, `more ${what}`)} left out of this page. The JSON report is complete: ${command}</p>`;
 }
 
 /**

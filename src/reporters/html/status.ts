@@ -17,8 +17,8 @@ interface StatusText {
 /** How the page shows each status. The worst status comes first. */
 export const statuses: Readonly<Record<Status, StatusText>> = {
   fails: { shape: '✗', label: 'blocks', means: 'has a finding that blocks' },
-  blind: { shape: '?', label: 'undecided', means: 'could not tell, and blocks for that' },
-  noted: { shape: '•', label: 'noted', means: 'has something to say, and does not block' },
+  blind: { shape: '?', label: 'undecided', means: 'could not tell, and therefore blocks' },
+  noted: { shape: '•', label: 'noted', means: 'has findings or gaps that do not block' },
   passes: { shape: '✓', label: 'passes', means: 'saw everything, and found nothing' },
   skipped: { shape: '–', label: 'skipped', means: 'was not selected, or had nothing to examine' },
 };

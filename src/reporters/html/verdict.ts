@@ -32,7 +32,7 @@ export function verdictSection(run: WholeRun, cases: readonly Case[], { prefix, 
 ${textList('reasons', end.reasons)}
 ${bar(cases)}<p>${tally(run)}</p>
 ${textList('notes', start.notes)}
-<details class="made"><summary>How this run was made</summary><dl class="about">${rows}</dl></details></div>\n`;
+<details class="made"><summary>Details of this run</summary><dl class="about">${rows}</dl></details></div>\n`;
 }
 
 /** A list of texts from the cluster. `name` is the class of its element. Undefined: there are no texts. */

@@ -55,8 +55,8 @@ export async function readTar(
   let unpackedSize = 0;
   /** Refuses repeated names, and archives that are too large. The size is known before the content is unpacked. */
   const countFile = (name: string, size: number): void => {
-    if (names.size >= mostFiles) throw refusal(`it holds more than ${mostFiles} files`);
-    if (names.has(name)) throw refusal(`it holds ${JSON.stringify(name)} twice`);
+    if (names.size >= mostFiles) throw refusal(`the archive contains more than ${mostFiles} files`);
+    if (names.has(name)) throw refusal(`the archive contains ${JSON.stringify(name)} twice`);
     names.add(name);
     unpackedSize += size;
     const reason = sizeProblem(unpackedSize, packedSize);
@@ -77,7 +77,7 @@ export async function readTar(
     entry.resume();
   });
   parser.on('error', error => {
-    failed ??= { error: refusal(`it is damaged, or no .tar.gz: ${reasonOf(error)}`) };
+    failed ??= { error: refusal(`the archive is damaged, or is not a .tar.gz: ${reasonOf(error)}`) };
   });
   parser.on('end', () => {
     hasEnded = true;
@@ -91,7 +91,7 @@ export async function readTar(
   try {
     // The chunks are small because each can unpack to a thousand times its size at once.
     for await (const chunk of createReadStream(path, { highWaterMark: 16 * 1024 })) {
-      if (--chunksLeft < 0) throw refusal('it goes on after its end');
+      if (--chunksLeft < 0) throw refusal('the archive has data after its end marker');
       parser.write(chunk as Buffer);
       // The parser emits unpacked content in a later turn of the event loop.
       await setImmediate();
@@ -103,9 +103,9 @@ export async function readTar(
   }
   // The parser never ends if the archive was cut short. Stop waiting after 100 turns of the event loop.
   for (let turns = 0; turns < 100 && !isOver(); turns++) await setImmediate();
-  if (!isOver()) throw refusal('it is damaged: it has no end');
+  if (!isOver()) throw refusal('the archive is truncated: the end marker is missing');
   if (failed) throw failed.error;
-  if (names.size === 0) throw refusal('there is no file in it');
+  if (names.size === 0) throw refusal('the archive contains no files');
 }
 
 export interface TarEntry {
@@ -136,7 +136,7 @@ async function* blocksOf(entries: AsyncIterable<TarEntry>): AsyncGenerator<Buffe
   for await (const { name, content } of entries) {
     const header = new Header({ path: name, size: content.length, mode: 0o600, type: 'File', mtime: new Date(0) });
     header.encode();
-    if (!header.block || header.needPax) throw new Error(`${name} is too long a name for the archive`);
+    if (!header.block || header.needPax) throw new Error(`${name} is too long for a file name in the archive`);
     yield header.block;
     yield content;
     const padding = (blockSize - (content.length % blockSize)) % blockSize;

@@ -78,7 +78,7 @@ async function whoAmI(client: ApiClient): Promise<Identity | { readonly unknown:
     const { json } = await client.review('SelfSubjectReview');
     const { username, groups } =
       (json as { status?: { userInfo?: { username?: unknown; groups?: unknown } } } | null)?.status?.userInfo ?? {};
-    if (typeof username !== 'string') return { unknown: 'the answer names nobody' };
+    if (typeof username !== 'string') return { unknown: 'the response contains no user name' };
     return {
       user: username,
       groups: (Array.isArray(groups) ? groups : []).filter((group): group is string => typeof group === 'string'),
@@ -117,7 +117,7 @@ async function mayI(
     const explanation = [reason, evaluationError].filter(text => typeof text === 'string' && text !== '').join('; ');
     const isContradiction = allowed === true && denied === true;
     if (typeof allowed !== 'boolean' || isContradiction)
-      return { outcome: 'unknown', reason: 'the answer says neither yes nor no' };
+      return { outcome: 'unknown', reason: 'the response neither allows nor denies the access' };
     if (allowed) return { outcome: 'allowed', reason: explanation };
     // The server asks several authorizers. If none allows the access, an authorizer with an error could still allow it.
     const isFinal = denied === true || !evaluationError;

@@ -210,9 +210,9 @@ export class ApiClient {
       try {
         const response = await this.#throttle.run(() => {
           const blocker = this.#circuitBreaker.blockedBy(number, node);
-          if (blocker) throw new ApiFailure('timeout', `${blocker} did not answer the requests before this one`);
+          if (blocker) throw new ApiFailure('timeout', `${blocker} did not answer earlier requests`);
           if (details.timeout !== undefined && this.#lateAnswers >= parallelRequests)
-            throw new ApiFailure('timeout', 'such requests took too long before');
+            throw new ApiFailure('timeout', 'earlier requests of this type timed out');
           this.#session ??= this.#openSession();
           session = this.#session;
           return this.#send(path, session, details).catch((error: unknown) => {
@@ -327,7 +327,7 @@ export class ApiClient {
       if (error instanceof ApiFailure) throw error;
       if (signal.aborted) throw abortFailure(signal);
       if (timeoutSignal.aborted)
-        throw new ApiFailure('timeout', `no whole answer within ${timeout / 1000} s`, {
+        throw new ApiFailure('timeout', `timed out after ${timeout / 1000} s`, {
           isRetryable: details.timeout === undefined,
           isKubeletTimeout: details.timeout !== undefined,
         });
@@ -367,7 +367,7 @@ function dispatcherFor(
   }
   const { protocol, username, password } = new URL(proxy);
   if (!/^(?:https?|socks5):$/.test(protocol))
-    throw new ApiFailure('unreachable', `expected a proxy of http, https or socks5, found one of ${protocol}`);
+    throw new ApiFailure('unreachable', `expected an http, https or socks5 proxy, found ${protocol}`);
   const token = `Basic ${Buffer.from(`${unescape(username)}:${unescape(password)}`).toString('base64')}`;
   return new ProxyAgent({
     uri: proxy,

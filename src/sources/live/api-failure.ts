@@ -62,7 +62,7 @@ export function statusFailure(
     case 403:
       return new ApiFailure('forbidden', `refused (403)${user ? ` to ${user}` : ''}`, { status });
     case 404:
-      return new ApiFailure('not-served', 'the server does not serve it (404)', { status });
+      return new ApiFailure('not-served', 'the server does not serve this resource (404)', { status });
     case 410:
       return new ApiFailure('expired', 'the list expired between two pages (410)', { status });
     case 429:

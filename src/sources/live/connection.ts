@@ -24,15 +24,18 @@ export function loadConnection(options: KubeconfigOptions): Connection {
     if (contexts.size + clusters.size + users.size === 0)
       throw new Error('expected a kubeconfig with clusters, contexts and users');
     const context = options.context ?? currentContext;
-    if (!context) throw new Error('it has no current-context, and no --context was given');
+    if (!context) throw new Error('current-context is not set, and no --context was given');
     const contextEntry = contexts.get(context);
     if (!contextEntry)
-      throw new Error(`there is no context "${context}"; it has ${[...contexts.keys()].join(', ') || 'none'}`);
+      throw new Error(
+        `there is no context "${context}"; available contexts: ${[...contexts.keys()].join(', ') || 'none'}`,
+      );
     const cluster = clusters.get(contextEntry.text('cluster') ?? '');
-    if (!cluster) throw new Error(`context ${context} names a cluster that it does not have`);
+    if (!cluster) throw new Error(`context ${context} references a cluster that is not defined`);
     const server = serverOf(cluster);
     const user = users.get(contextEntry.text('user') ?? '');
-    if (!user && server.startsWith('https:')) throw new Error(`context ${context} names a user that it does not have`);
+    if (!user && server.startsWith('https:'))
+      throw new Error(`context ${context} references a user that is not defined`);
     const proxyOfCluster = proxyOf(cluster);
     return {
       server,
@@ -58,7 +61,7 @@ function serverOf(cluster: Entry): string {
   const isOfHttp = url !== undefined && /^https?:$/.test(url.protocol);
   if (!isOfHttp || (!hasScheme && url.pathname !== '/'))
     // Even an invalid URL can contain a password.
-    throw new Error(`server "${given.replace(/^.*@/s, '<redacted>@')}" of cluster ${cluster.name} is no URL`);
+    throw new Error(`server "${given.replace(/^.*@/s, '<redacted>@')}" of cluster ${cluster.name} is not a valid URL`);
   if (!url.username && !url.password) return address.replace(/\/$/, '');
   url.username = '';
   url.password = '';
@@ -69,6 +72,6 @@ function serverOf(cluster: Entry): string {
 function proxyOf(cluster: Entry): string | undefined {
   const proxy = cluster.text('proxy-url');
   if (proxy !== undefined && !(URL.canParse(proxy) && /^(?:https?|socks5):$/.test(new URL(proxy).protocol)))
-    throw new Error(`proxy-url of cluster ${cluster.name} is no URL of http, https or socks5`);
+    throw new Error(`proxy-url of cluster ${cluster.name} is not an http, https or socks5 URL`);
   return proxy;
 }

@@ -48,8 +48,9 @@ export async function runPlugin(exec: Entry, target: PluginTarget): Promise<Plug
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     const hint = exec.text('installHint')?.trim().replace(/\s+/g, ' ');
-    if (code === 'ENOENT') throw new Error(`its plugin ${given} failed: it is not installed${hint ? `. ${hint}` : ''}`);
-    throw new Error(`its plugin ${given} failed; run it yourself to see why`);
+    if (code === 'ENOENT')
+      throw new Error(`the credential plugin ${given} failed: it is not installed${hint ? `. ${hint}` : ''}`);
+    throw new Error(`the credential plugin ${given} failed; run it yourself to see why`);
   }
 }
 

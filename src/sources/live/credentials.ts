@@ -47,7 +47,7 @@ export async function credentialsOf(
     if (server.startsWith('http:')) return { headers, tls: { rejectUnauthorized } };
     const { authorization, cert, key } = await proofOf(user, target);
     if (!authorization && !(cert && key))
-      throw new Error('it has no token, no client certificate and no plugin that gives one');
+      throw new Error('no token, client certificate or credential plugin is configured');
     const [ca, servername] = [cluster.content('certificate-authority'), cluster.text('tls-server-name')];
     return {
       headers: { ...(authorization && { Authorization: authorization }), ...headers },
@@ -103,7 +103,7 @@ function tokenOfOidc(provider: Entry): string {
   const token = provider.child('config')?.text('id-token') ?? '';
   const [, payload = ''] = token.split('.');
   const { exp = 0 }: { readonly exp?: number } = JSON.parse(Buffer.from(payload, 'base64url').toString() || '{}');
-  if (exp * 1000 <= Date.now()) throw new Error('its OIDC token has expired, and kubectl has to renew it');
+  if (exp * 1000 <= Date.now()) throw new Error('the OIDC token has expired; run kubectl to renew it');
   return token;
 }
 
@@ -115,7 +115,7 @@ function impersonationHeaders(user: Entry): Credentials['headers'] {
   const [as, uid, extra] = [user.text('as'), user.text('as-uid'), user.child('as-user-extra')];
   const groups = user.texts('as-groups');
   if (as === undefined && (uid !== undefined || groups.length > 0 || extra))
-    throw new Error('it has as-uid, as-groups or as-user-extra, and no "as"');
+    throw new Error('as-uid, as-groups or as-user-extra is set without "as"');
   return {
     ...(as !== undefined && { 'Impersonate-User': as }),
     ...(uid !== undefined && { 'Impersonate-Uid': uid }),
@@ -141,14 +141,16 @@ async function askProvider(provider: Entry): Promise<Proof> {
   const options: RequestOptions = {};
   const timer = new AbortController();
   const timeout = sleep(providerTimeout, undefined, { signal: timer.signal }).then(() => {
-    throw new Error(`its identity provider did not answer within ${providerTimeout / 1000} s`);
+    throw new Error(`the identity provider timed out after ${providerTimeout / 1000} s`);
   });
   try {
     await Promise.race([config.applyToHTTPSOptions(options), timeout]);
   } catch (error) {
     // The error of the library contains the output of the command, which can be a token.
     const path = provider.child('config')?.members['cmd-path'];
-    throw path === undefined ? error : new Error(`its plugin ${String(path)} failed; run it yourself to see why`);
+    throw path === undefined
+      ? error
+      : new Error(`the credential plugin ${String(path)} failed; run it yourself to see why`);
   } finally {
     timer.abort();
   }

@@ -48,7 +48,7 @@ export class Entry {
   /** Returns a text. Undefined: the text is absent or empty. */
   text(member: string): string | undefined {
     const value = this.members[member] ?? '';
-    if (typeof value !== 'string') throw new Error(`${member} of ${this.kind} ${this.name} is no text`);
+    if (typeof value !== 'string') throw new Error(`${member} of ${this.kind} ${this.name} is not a string`);
     return value || undefined;
   }
 
@@ -150,7 +150,7 @@ function readFile(file: string): Omit<Kubeconfig, 'file'> {
      */
     const entriesIn = (list: string, member: string): ReadonlyMap<string, Entry> => {
       const items = content[list] ?? [];
-      if (!Array.isArray(items)) throw new Error(`${list} is no list`);
+      if (!Array.isArray(items)) throw new Error(`${list} is not a list`);
       const entries = new Map<string, Entry>();
       for (const [i, item] of items.entries()) {
         const { name, [member]: members } = isMembers(item) ? item : {};
@@ -189,11 +189,14 @@ function kubeconfigOfServiceAccount(): Kubeconfig {
   const { KUBERNETES_SERVICE_HOST: host = '', KUBERNETES_SERVICE_PORT: port = '' } = process.env;
   const tokenFile = join(serviceAccountFolder, 'token');
   if (!existsSync(tokenFile))
-    throw failure('ERR_KUBECONFIG', { file: tokenFile, reason: 'is missing: this is no Pod with a ServiceAccount' });
+    throw failure('ERR_KUBECONFIG', {
+      file: tokenFile,
+      reason: 'is missing: not running in a Pod with a ServiceAccount',
+    });
   if (!host || !port)
     throw failure('ERR_KUBECONFIG', {
       file: 'of the ServiceAccount',
-      reason: 'KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT do not say where the API server is',
+      reason: 'KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT do not contain the address of the API server',
     });
   const singleEntry = (kind: string, name: string, members: Members): ReadonlyMap<string, Entry> =>
     new Map([[name, new Entry(kind, name, members, serviceAccountFolder)]]);

@@ -338,7 +338,7 @@ function gapOfFailedDocument(request: DocumentRequest, { reason, message, remedy
   const remedy =
     special ??
     (reason === 'forbidden' && permission
-      ? `grant the verb ${permission.verb} on ${permission.resource}${isPath(permission.resource) ? '' : ` in API group "${permission.group}"`}; kubefault rbac prints the whole role`
+      ? `grant the verb ${permission.verb} on ${permission.resource}${isPath(permission.resource) ? '' : ` in API group "${permission.group}"`}; kubefault rbac prints the complete role`
       : remedyOf(reason));
   return documentGap(request, reason, `reading ${nameOf(request)}: ${message}`, remedy);
 }
@@ -357,7 +357,7 @@ function gapOfFailedList(resource: AnyResource, namespace: string | undefined, e
 function listGap(resource: AnyResource, reason: Gap['reason'], detail: string): Gap {
   const remedy =
     reason === 'forbidden'
-      ? `grant the verb list on ${resource.plural} in API group "${groupOf(resource)}"; kubefault rbac prints the whole role`
+      ? `grant the verb list on ${resource.plural} in API group "${groupOf(resource)}"; kubefault rbac prints the complete role`
       : remedyOf(reason);
   return { of: resource.id, reason, detail, ...(remedy && { remedy }) };
 }

@@ -50,7 +50,7 @@ export async function metricsFromPrometheus({ address, timeout, signal }: Promet
   const text = await response.text();
   if (!response.ok) throw from(host, statusFailure(response.status, '', undefined));
   const series = seriesIn(text);
-  if (!series) throw new ApiFailure('malformed', `${host} does not answer as Prometheus does`);
+  if (!series) throw new ApiFailure('malformed', `${host} did not return a Prometheus API response`);
   const clusters = series
     .filter(({ metric }) => metric['__name__'] === alwaysThere)
     .map(({ metric }) => metric['cluster']);
@@ -58,7 +58,7 @@ export async function metricsFromPrometheus({ address, timeout, signal }: Promet
     throw new ApiFailure('not-served', `Prometheus at ${host} has no metrics of an API server`);
   if (clusters.length > 1)
     throw new ApiFailure('not-served', `Prometheus at ${host} has the metrics of several clusters`, {
-      remedy: `name the cluster in the address: --prometheus '${url.origin}?cluster=${clusters.find(Boolean)}'`,
+      remedy: `name the cluster in the URL: --prometheus '${url.origin}?cluster=${clusters.find(Boolean)}'`,
     });
   return series.map(formatSeries).join('\n');
 }

@@ -71,7 +71,7 @@ export async function readPages(client: ApiClient, list: ListToRead, onPage: (pa
     const page = pageIn(response.json, list.resource);
     const { metadata } = page;
     if (resourceVersion !== undefined && metadata?.resourceVersion !== resourceVersion)
-      throw new ApiFailure('expired', 'its pages are of different resourceVersions', { status: 410 });
+      throw new ApiFailure('expired', 'the pages have different resourceVersions', { status: 410 });
     resourceVersion = metadata?.resourceVersion;
     firstAt ??= response.at;
     // Each page has a token, with which the next page is asked for. The last page has none.
@@ -91,9 +91,9 @@ export async function readPages(client: ApiClient, list: ListToRead, onPage: (pa
     if (hasNext) continue;
     const remaining = metadata?.remainingItemCount ?? 0;
     if (isRepeated) throw new Malformed('the server gave the same continue token twice');
-    if (token) throw new ApiFailure('too-large', `it has more than ${mostPages} pages`);
+    if (token) throw new ApiFailure('too-large', `the list has more than ${mostPages} pages`);
     if (remaining > 0)
-      throw new ApiFailure('truncated', `the server has ${remaining} more, and does not say how to read them`);
+      throw new ApiFailure('truncated', `the server has ${remaining} more items, but sent no continue token`);
     memory.free();
     otherMemory.free();
     return firstAt;
@@ -114,6 +114,6 @@ function pageIn(json: unknown, resource: AnyResource): Page {
     throw new Malformed(`expected a ${kindOf(resource)}List, found ${JSON.stringify(kind) ?? 'nothing'}`);
   // The items of most pages are text that is not parsed yet. An empty list can be null.
   const isList = Array.isArray(items) || Buffer.isBuffer(items);
-  if (!isList && items !== null) throw new Malformed('the items are no list');
+  if (!isList && items !== null) throw new Malformed('items is not an array');
   return page;
 }

@@ -39,10 +39,14 @@ export async function runInPod(
       });
       socket.addEventListener('close', () => resolve());
       socket.addEventListener('error', () =>
-        reject(new ApiFailure('server-error', 'the server ended the connection to the container')),
+        reject(new ApiFailure('server-error', 'the server closed the connection to the container')),
       );
       limit.addEventListener('abort', () =>
-        reject(signal.aborted ? abortFailure(signal) : new ApiFailure('timeout', `no end within ${timeout / 1000} s`)),
+        reject(
+          signal.aborted
+            ? abortFailure(signal)
+            : new ApiFailure('timeout', `the command timed out after ${timeout / 1000} s`),
+        ),
       );
     });
   } finally {

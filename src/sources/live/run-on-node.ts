@@ -24,8 +24,8 @@ export async function runOnNode(
 ): Promise<DocumentAnswer> {
   const [, tool, container] = /^kind:\/\/(docker|podman|nerdctl)\/[^/]+\/([a-z0-9][a-z0-9.-]*)$/.exec(providerID) ?? [];
   if (!tool || container !== node) {
-    const detail = `reading ${nameOf(request)}: only the machines of kind are reached, and Node ${node} is ${providerID || 'of no provider'}`;
-    const remedy = '--allow privileged-pods lets privileged Pods read the machines of other clusters';
+    const detail = `reading ${nameOf(request)}: only kind nodes can be accessed directly, and Node ${node} is ${providerID || 'of no provider'}`;
+    const remedy = '--allow privileged-pods lets privileged Pods read the Nodes of other clusters';
     return { gap: documentGap(request, 'not-served', detail, remedy), at: anytime };
   }
   try {

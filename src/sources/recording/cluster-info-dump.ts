@@ -142,7 +142,7 @@ function interruptionIn(
   for (const { metadata } of pods) {
     const pod = `${metadata?.namespace}/${metadata?.name}`;
     const log = logs.get(pod);
-    if (!log || log.isCutOff) return `the log of Pod ${pod} is not there to its end`;
+    if (!log || log.isCutOff) return `the log of Pod ${pod} is truncated`;
   }
   return undefined;
 }
@@ -155,10 +155,10 @@ function notesOnNamespaces(
 ): readonly string[] {
   if (areAllOfCluster)
     return [
-      `Taken for all ${namespaces.length} namespaces, since kube-public and others are among them. Where kubectl ended with an error, namespaces are missing.`,
+      `Assumed to cover all ${namespaces.length} namespaces, since kube-public and others are among them. If kubectl failed, namespaces are missing.`,
     ];
   return [
-    `Written for ${joined(namespaces)} only; what lies in other namespaces was not recorded.`,
-    ...(interruption ? [`It may have broken off: ${interruption}.`] : []),
+    `Written for ${joined(namespaces)} only; other namespaces were not recorded.`,
+    ...(interruption ? [`The dump may be truncated: ${interruption}.`] : []),
   ];
 }

@@ -192,7 +192,7 @@ function gapInLists(
 ): Coverage['gap'] {
   const flawedList = lists.find(list => list.flaw && typesIn(list).some(type => isOf(resource, type)));
   if (flawedList)
-    return describeGap(resource, namespaces, { reason: `of the list in ${flawedList.file}, ${flawedList.flaw}` });
+    return describeGap(resource, namespaces, { reason: `in the list in ${flawedList.file}, ${flawedList.flaw}` });
   const otherVersion = otherVersionOf(resource, lists);
   if (otherVersion !== undefined)
     return {
@@ -204,8 +204,8 @@ function gapInLists(
   const emptyList = namespaces.size === 0 ? lists.find(list => isEmptyListOf(resource, list)) : undefined;
   if (emptyList)
     return {
-      detail: `the empty List in ${emptyList.file} does not say of which namespaces it is`,
-      remedy: 'record the cluster by a script that notes what was asked for: kubefault snapshot script',
+      detail: `the empty List in ${emptyList.file} does not say which namespaces it covers`,
+      remedy: 'record the cluster with a script that logs each request: kubefault snapshot script',
     };
   return describeGap(resource, namespaces);
 }

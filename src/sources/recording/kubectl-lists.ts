@@ -30,15 +30,18 @@ export async function readKubectlLists(files: RecordingFiles): Promise<Recording
   if (lists.isEmpty)
     throw failure('ERR_SNAPSHOT', {
       path,
-      reason: dataFiles.size === 0 ? 'it holds no .json, .yaml or .yml file' : 'it holds no Kubernetes object',
+      reason:
+        dataFiles.size === 0
+          ? 'the recording contains no .json, .yaml or .yml file'
+          : 'the recording contains no Kubernetes object',
     });
   refuseRepeatedCommands(path, lists.all);
   const coverageOf = coverageOfLists(lists.all);
   const absent = absentResources(lists.all, coverageOf);
   const notes = [...lists.notes];
-  if (skippedFiles.length > 0) notes.push(`Passed over by their names: ${joined(skippedFiles)}.`);
+  if (skippedFiles.length > 0) notes.push(`Skipped because of their file names: ${joined(skippedFiles)}.`);
   if (absent.length > 0)
-    notes.push(`Empty lists count, even where kubectl was refused: there are no ${joined(absent.toSorted())}.`);
+    notes.push(`Empty lists are trusted, even if kubectl was forbidden: there are no ${joined(absent.toSorted())}.`);
   return {
     title: 'recording',
     objects: lists.objects,
@@ -74,7 +77,7 @@ function refuseRepeatedCommands(path: string, lists: readonly RecordedList[]): v
     if (other && other.file !== file && other.objectNames !== objectNames)
       throw failure('ERR_SNAPSHOT', {
         path,
-        reason: `${other.file} and ${file} are of two times or clusters: name the folder of one`,
+        reason: `${other.file} and ${file} are from different times or clusters: give the folder of one recording`,
       });
     listsByCommand.set(command, { file, objectNames });
   }

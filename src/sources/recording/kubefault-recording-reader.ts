@@ -74,7 +74,7 @@ export async function openKubefaultRecording(path: string): Promise<KubefaultRec
     };
   });
   refuseOtherFormats(path, header);
-  if (!manifest) throw refusal(path, `it is not whole: it has no ${manifestFile}`);
+  if (!manifest) throw refusal(path, `the recording is incomplete: it has no ${manifestFile}`);
   refuseChangedFiles(path, manifest, digests);
   return new OpenedRecording(path, readFiles, manifest, documents);
 }
@@ -92,12 +92,11 @@ interface Header {
  * @throws KubefaultError
  */
 function refuseOtherFormats(path: string, header: Header | undefined): void {
-  if (header?.format !== format)
-    throw refusal(path, `it is no recording of kubefault: ${firstFile} says another format`);
+  if (header?.format !== format) throw refusal(path, `not a kubefault recording: ${firstFile} declares another format`);
   if (header.formatVersion !== formatVersion)
     throw refusal(
       path,
-      `its format is ${String(header.formatVersion)}, made by kubefault ${String(header.kubefault)}; kubefault ${version} reads ${formatVersion}`,
+      `the format version is ${String(header.formatVersion)}, written by kubefault ${String(header.kubefault)}; kubefault ${version} reads ${formatVersion}`,
     );
 }
 
@@ -110,7 +109,7 @@ function refuseChangedFiles(path: string, manifest: Manifest, digests: ReadonlyM
   for (const { name, sha256 } of manifest.files)
     if (digests.get(name) !== sha256) throw refusal(path, `${name} is missing or was changed after it was recorded`);
   const expected = new Set<string>([firstFile, manifestFile, ...manifest.files.map(({ name }) => name)]);
-  for (const name of digests.keys()) if (!expected.has(name)) throw refusal(path, `${name} is not in its manifest`);
+  for (const name of digests.keys()) if (!expected.has(name)) throw refusal(path, `${name} is not in the manifest`);
 }
 
 const refusal = (path: string, reason: string): KubefaultError => failure('ERR_SNAPSHOT', { path, reason });
@@ -126,7 +125,7 @@ type FileReader = (open: (name: string) => Sink | undefined) => Promise<unknown>
 async function fileReaderOf(path: string): Promise<FileReader> {
   const files = await openRecordingFiles(path, firstFile);
   const root = findKubefaultRecording(files);
-  if (root === undefined) throw refusal(path, `it is no recording of kubefault: it has no ${firstFile}`);
+  if (root === undefined) throw refusal(path, `not a kubefault recording: it has no ${firstFile}`);
   return open => files.read(name => (name.startsWith(root) ? open(name.slice(root.length)) : undefined));
 }
 
@@ -139,7 +138,7 @@ function parseFile(path: string, name: string, text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw refusal(path, `${name} is no JSON`);
+    throw refusal(path, `${name} is not valid JSON`);
   }
 }
 
@@ -273,7 +272,7 @@ class OpenedRecording implements KubefaultRecording {
     const at = isTimeless ? timeless : fromRecordedInterval(recorded.at);
     if (recorded.gap) return { gap: recorded.gap, at };
     const line = this.#documents.get(nameOf(request));
-    if (!line) throw refusal(this.#path, `${nameOf(request)} is in its manifest and has no content`);
+    if (!line) throw refusal(this.#path, `${nameOf(request)} is in the manifest but has no content`);
     const { document: _, name: __, ...answer } = line;
     return await Promise.resolve({ answer: withDecodedObject(request, answer), at });
   }

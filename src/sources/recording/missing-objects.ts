@@ -92,7 +92,7 @@ function expectedBy({ object, ref, links }: LinkedObject, inventory: Inventory):
     const what = formatRef(first);
     expected.push({ ...first, what, count: refs.length, recordedCount, relation: `${relation} ${what}` });
   };
-  if (namespace !== undefined) expect('lies in', { kind: 'Namespace', name: namespace });
+  if (namespace !== undefined) expect('is in', { kind: 'Namespace', name: namespace });
   // The garbage collector deletes an object once all its owners are gone. A single owner must exist.
   const [owner, ...otherOwners] = object.metadata.ownerReferences ?? [];
   const resource = resources.get(`${owner?.apiVersion}/${owner?.kind}`);

@@ -65,7 +65,7 @@ export async function readMustGather(files: RecordingFiles): Promise<Recording |
       logs.get(`${namespace}/${pod}/${container} ${previous ? 'previous' : 'current'}`)?.log,
     hasHiddenValues: lists.hasHiddenValues,
     notes: [
-      `Gathered in ${joined([...gathered].toSorted())}${hasAllNamespaces ? '' : '; what lies in other namespaces was not recorded'}.`,
+      `Gathered in ${joined([...gathered].toSorted())}${hasAllNamespaces ? '' : '; other namespaces were not recorded'}.`,
       ...lists.notes,
     ],
     modified,

@@ -138,11 +138,11 @@ export class RecordedLists {
       if (files.length > 0) notes.push(`${text} ${joined(files.toSorted())}.`);
     };
     addNote('No Kubernetes object was found in', this.#filesWithoutObjects);
-    addNote('Passed over, since they are templates:', this.#templates);
-    addNote('Some letters are lost, since these files are not in UTF-8:', this.#filesNotInUtf8);
+    addNote('Skipped, because they are templates:', this.#templates);
+    addNote('Some characters are lost, because these files are not valid UTF-8:', this.#filesNotInUtf8);
     for (const [file, lines] of [...this.#otherLines].toSorted()) {
       const uniqueLines = [...new Set(lines.map(redact))];
-      notes.push(`Lines of ${file} that are no objects: ${joined(uniqueLines)}`);
+      notes.push(`Lines of ${file} that are not objects: ${joined(uniqueLines)}`);
     }
     return notes;
   }
@@ -233,8 +233,7 @@ function flawIn(items: unknown, metadata: unknown, objects: readonly RawObject[]
     if (kind !== lastKind) known.clear();
     lastKind = kind;
     const key = JSON.stringify([namespace, name]);
-    if (known.has(key))
-      return `${String(kind)} ${String(name)} is there twice, as where one page came in the place of another`;
+    if (known.has(key)) return `${String(kind)} ${String(name)} appears twice, so a page may have been repeated`;
     known.add(key);
   }
   return undefined;

@@ -146,7 +146,7 @@ async function openZip(path: string): Promise<RecordingFiles> {
     return undefined;
   });
   const namesByEntry = new Map([...entries].map(([name, entry]) => [entry, name]));
-  const reason = entries.size === 0 ? 'there is no file in it' : sizeProblem(unpackedSize, size);
+  const reason = entries.size === 0 ? 'the recording contains no files' : sizeProblem(unpackedSize, size);
   if (reason) throw failure('ERR_SNAPSHOT', { path, reason });
   return {
     path,
@@ -176,10 +176,16 @@ async function openZip(path: string): Promise<RecordingFiles> {
  */
 function normalizedName(path: string, name: string, known: { readonly has: (name: string) => boolean }): string {
   if (posix.isAbsolute(name) || name.split('/').includes('..'))
-    throw failure('ERR_SNAPSHOT', { path, reason: `it holds ${JSON.stringify(name)}, a name that leads out of it` });
+    throw failure('ERR_SNAPSHOT', {
+      path,
+      reason: `the archive contains ${JSON.stringify(name)}, a path that points outside of the archive`,
+    });
   const file = posix.normalize(name);
   if (known.has(file))
-    throw failure('ERR_SNAPSHOT', { path, reason: `it holds ${JSON.stringify(file)} twice, under two names` });
+    throw failure('ERR_SNAPSHOT', {
+      path,
+      reason: `the archive contains ${JSON.stringify(file)} twice, under two names`,
+    });
   return file;
 }
 
@@ -200,7 +206,7 @@ async function formatOf(path: string): Promise<'tar' | 'zip' | 'file'> {
     if (unsupportedFormats.some(mark => start.startsWith(mark)))
       throw failure('ERR_SNAPSHOT', {
         path,
-        reason: 'of archives, only .tar, .tar.gz and .zip are read: unpack it first',
+        reason: 'only .tar, .tar.gz and .zip archives are supported: unpack the archive first',
       });
     if (start === '504b0304' || start === '504b0506') return 'zip';
     const isGzip = start.startsWith('1f8b');
@@ -255,14 +261,14 @@ export function findRoot(
   if (found.length > 1)
     throw failure('ERR_SNAPSHOT', {
       path,
-      reason: `it holds more than one ${title}, in ${found.toSorted().join(' and ')}: name one of them`,
+      reason: `the recording contains more than one ${title}, in ${found.toSorted().join(' and ')}: give the path of one`,
     });
   return found[0];
 }
 
 /** Returns a note for the report if there are data files outside of the folder of the recording. They are not read. */
 export const notesOnOtherFiles = ({ names }: RecordingFiles, root: string): readonly string[] =>
-  names.some(name => !name.startsWith(root) && isDataFile(name)) ? [`What lies outside of ${root} was not read.`] : [];
+  names.some(name => !name.startsWith(root) && isDataFile(name)) ? [`Files outside of ${root} were not read.`] : [];
 
 /** The longest string that Node can create, in bytes. */
 const longestText = 512 * 1024 ** 2;
@@ -278,7 +284,7 @@ export function textSink(path: string, onText: (text: string) => void): Sink {
   return {
     write: chunk => {
       length += chunk.length;
-      if (length >= longestText) throw failure('ERR_SNAPSHOT', { path, reason: 'it is longer than 512 MiB' });
+      if (length >= longestText) throw failure('ERR_SNAPSHOT', { path, reason: 'the file is larger than 512 MiB' });
       chunks.push(chunk);
     },
     end: () => onText(unpack(Buffer.concat(chunks)).toString('utf8')),

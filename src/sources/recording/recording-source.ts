@@ -204,7 +204,7 @@ export class RecordingSource implements Source {
       // If one of these texts is hidden, nobody knows whether the Event is about the wanted object.
       const identifying = [involved, involved?.kind, involved?.name];
       if (hasHiddenValues && identifying.some(text => typeof text === 'string' && hidden.test(text)))
-        return { gap: maskedGap('what an event is about is hidden in the recording'), at };
+        return { gap: maskedGap('the involvedObject of an event is hidden in the recording'), at };
       if (involved?.kind === kind && involved.name === name) items.push(copyOf(event));
     }
     const hiddenPaths = hasHiddenValues ? hiddenPathsIn(items) : [];
@@ -223,7 +223,7 @@ export class RecordingSource implements Source {
 function noteOnTime({ from, to }: Interval): string {
   const formatted = (time: number): string => `${new Date(time).toISOString().slice(0, 19)}Z`;
   if (to === Number.POSITIVE_INFINITY)
-    return `Recorded after ${formatted(from)}, nobody knows when, since its files are older than what they hold: give --captured-at.`;
+    return `Recorded after ${formatted(from)}. The exact time is unknown, because the files are older than their objects: give --captured-at.`;
   return `Recorded between ${formatted(from)} and ${formatted(to)}: a problem that may be younger than the grace of its check is reported as inconclusive.`;
 }
 

@@ -22,7 +22,7 @@ export async function readScriptRecording(files: RecordingFiles): Promise<Record
   if (otherJournal !== undefined)
     throw failure('ERR_SNAPSHOT', {
       path: files.path,
-      reason: `it holds two recordings: name the folder of ${journalFile} or of ${otherJournal}`,
+      reason: `found two recordings: give the folder of ${journalFile} or of ${otherJournal}`,
     });
   const { endedAt, exitCodes } = await readJournal(files, journalFile);
   const hasSucceeded = (file: string): boolean => exitCodes.get(file) === 0;
@@ -97,13 +97,13 @@ async function readJournal(files: RecordingFiles, journalFile: string): Promise<
   if (first !== journalMarks.first)
     throw failure('ERR_SNAPSHOT', {
       path,
-      reason: `it begins with ${JSON.stringify(first)} and not with ${JSON.stringify(journalMarks.first)}: use the kubefault that printed the script`,
+      reason: `the journal begins with ${JSON.stringify(first)} and not with ${JSON.stringify(journalMarks.first)}: use the kubefault version that printed the script`,
     });
   const endedAt = last.startsWith(journalMarks.last) ? Date.parse(last.slice(journalMarks.last.length)) : Number.NaN;
   if (Number.isNaN(endedAt))
     throw failure('ERR_SNAPSHOT', {
       path,
-      reason: 'the script was cut off before its end: run it again, into a new folder',
+      reason: 'the script did not finish: run it again, into a new folder',
     });
   const exitCodes = lines.map(line => {
     const [exitCode = '', file = ''] = line.split('\t');

@@ -57,7 +57,7 @@ function refuseTwoClusters(path: string, objects: readonly RawObject[]): void {
     if (uidsByName.has(key) && uidsByName.get(key) !== uid)
       throw failure('ERR_SNAPSHOT', {
         path,
-        reason: `it holds recordings of two clusters or times, since ${String(kind)} ${String(name)} has two uids: name the one of each`,
+        reason: `found recordings of two clusters or times, because ${String(kind)} ${String(name)} has two uids: give one recording at a time`,
       });
     uidsByName.set(key, uid);
   }

@@ -324,11 +324,11 @@ function notesOn(lists: readonly BundledList[], errors: CollectionErrors, hasHid
   const notes = [
     hasAllNamespaces
       ? `Collected in all ${collected.length} namespaces.`
-      : `Collected in ${joined(collected.toSorted()) || 'no namespace'} only; what lies in other namespaces was not recorded.`,
+      : `Collected in ${joined(collected.toSorted()) || 'no namespace'} only; other namespaces were not recorded.`,
   ];
   if (errors.folders.length > 0)
-    notes.push(`It could not collect everything: it has errors over ${joined(errors.folders)}.`);
-  if (hasHiddenValues) notes.push('Values that it hides count as not seen.');
+    notes.push(`The support bundle is incomplete: it has collection errors for ${joined(errors.folders)}.`);
+  if (hasHiddenValues) notes.push('Values that the support bundle redacts count as not seen.');
   return notes;
 }
 

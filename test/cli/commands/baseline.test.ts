@@ -13,7 +13,7 @@ const files = {
   'old.json': 'old',
 };
 
-t.test('a baseline is written to standard output, or whole to a file', async t => {
+t.test('a baseline is written to standard output, or atomically to a file', async t => {
   const cwd = t.testdir(files);
   const printed = await withoutStack(t, ['baseline', 'write', 'before.json'], { cwd });
   t.same([printed.exit, printed.stderr], [0, '']);
@@ -27,20 +27,20 @@ t.test('a baseline is written to standard output, or whole to a file', async t =
   t.same(readdirSync(cwd).toSorted(), Object.keys(files).toSorted(), 'and nothing else is left behind');
 });
 
-t.test('what would be an empty baseline is refused, and nothing is written', async t => {
+t.test('an empty baseline is refused, and nothing is written', async t => {
   const cwd = t.testdir(files);
   const { exit, stderr } = await withoutStack(t, ['baseline', 'write', 'nothing.json', '--output', 'new.json'], {
     cwd,
   });
   t.equal(exit, 2);
-  t.match(stderr, /nothing\.json: no check in it came to a verdict/);
+  t.match(stderr, /nothing\.json: no check in the report passed or failed/);
   t.notOk(existsSync(join(cwd, 'new.json')));
 });
 
-t.test('a place that cannot be written is refused', async t => {
+t.test('an unwritable path is refused', async t => {
   const { exit, stderr } = await withoutStack(t, ['baseline', 'write', 'before.json', '--output', 'nowhere/b.json'], {
     cwd: t.testdir(files),
   });
   t.equal(exit, 2);
-  t.match(stderr, /report nowhere\/b\.json cannot be written: there is no such file or directory/);
+  t.match(stderr, /report nowhere\/b\.json cannot be written: no such file or directory/);
 });

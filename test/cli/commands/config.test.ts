@@ -18,14 +18,14 @@ const cwd = t.testdir({
 });
 const cli = (...args: string[]) => withoutStack(t, args, { cwd });
 
-t.test('a configuration that holds is named with what it brings', async t => {
+t.test('a valid configuration is reported with a summary of its content', async t => {
   const { exit, stdout } = await cli('config', 'validate');
   t.equal(exit, 0);
   t.match(stdout, /^✓ kubefault\.config\.yaml: \d+ checks, 0 waivers\n$/);
   t.match((await cli('config', 'validate', '--no-config')).stdout, /^✓ no configuration file/);
 });
 
-t.test('one that does not is refused with its place', async t => {
+t.test('an invalid configuration is refused with line and column', async t => {
   for (const [file, message] of [
     ['typo.yaml', /typo\.yaml:1:1: .*profle/],
     ['late.yaml', /late\.yaml:2:\d+: .*node\/not-reddy/],
@@ -38,7 +38,7 @@ t.test('one that does not is refused with its place', async t => {
   }
 });
 
-t.test('what stops every run is refused in the same words', async t => {
+t.test('config validation gives the same errors as a run', async t => {
   for (const file of ['skip', 'empty', 'format', 'timeout', 'baseline', 'waivers']) {
     const validated = await cli('config', 'validate', `${file}.yaml`);
     const ran = await cli('run', '--dry-run', '-c', `${file}.yaml`);
@@ -49,14 +49,14 @@ t.test('what stops every run is refused in the same words', async t => {
   t.same([exit, /failOnNew needs a --baseline/.test(stdout)], [0, true], 'a pipeline may name it');
 });
 
-t.test('it prints what a run takes, with the defaults', async t => {
+t.test('the effective configuration is printed with the defaults', async t => {
   const { stdout } = await cli('config', 'print');
   t.match(stdout, /^# kubefault\.config\.yaml\n/);
   t.match(parse(stdout), { profile: 'all', failOn: 'medium', settle: '10m', reporters: ['console'] });
   t.match(JSON.parse((await cli('config', 'print', '--no-config', '-o', 'json')).stdout), { profile: 'platform' });
 });
 
-t.test('schemas are printed, that of the configuration with the options of checks', async t => {
+t.test('schemas are printed, and the configuration schema includes the options of checks', async t => {
   for (const name of ['report', 'reports', 'waivers', 'baseline', 'config'])
     t.equal(JSON.parse((await cli('schema', name)).stdout).$id, `urn:kubefault:${name}:1`);
   const { properties } = JSON.parse((await cli('schema', 'config')).stdout);

@@ -35,10 +35,10 @@ t.test('the exit code says whether something new blocks', async t => {
       'bad',
       'blind',
       3,
-      /^COULD NOT TELL.*Gone, but not looked at: 1\n {2}\? .*service\/a is inconclusive.*Other verdicts: 1\n {2}\? service\/a: fail, now inconclusive/s,
+      /^COULD NOT TELL.*Gone, but not examined again: 1\n {2}\? .*service\/a is inconclusive.*Changed verdicts: 1\n {2}\? service\/a: fail, now inconclusive/s,
     ],
     ['blind', 'blind', 0, /^OK/],
-    ['fine', 'part', 3, /^COULD NOT TELL\n {2}the second report is part 1 of 3: nobody looked at the rest/],
+    ['fine', 'part', 3, /^COULD NOT TELL\n {2}the second report is part 1 of 3: the other parts were not examined/],
   ] as const) {
     const ended = await withoutStack(t, ['diff', `${before}.json`, `${after}.json`], { cwd });
     t.same([ended.exit, ended.stderr], [exit, ''], `${before} to ${after}`);
@@ -46,7 +46,7 @@ t.test('the exit code says whether something new blocks', async t => {
   }
 });
 
-t.test('Markdown says the same, and text from the cluster is no markup', async t => {
+t.test('Markdown has the same content, and text from the cluster is escaped', async t => {
   const cwd = folder(t);
   const { exit, stdout } = await withoutStack(t, ['diff', 'fine.json', 'bad.json', '-o', 'markdown'], { cwd });
   t.equal(exit, 1);
@@ -70,25 +70,25 @@ t.test('a finding is counted with its cause, if both are new', async t => {
   t.match(stdout, /New: 1\n {2}✗ high {5}Service shop\/cart: is bad \(service\/a\), explains 1 finding\n/);
 });
 
-t.test('JSON says the same', async t => {
+t.test('JSON has the same content', async t => {
   const { exit, stdout } = await withoutStack(t, ['diff', 'fine.json', 'bad.json', '-o', 'json'], { cwd: folder(t) });
   t.equal(exit, 1);
   t.match(JSON.parse(stdout), { exit: 1, added: [{ check: 'service/a', blocks: true }], fixed: [], notLookedAt: [] });
 });
 
-t.test('no string of the cluster reaches the terminal as a command', async t => {
+t.test('control sequences from the cluster do not reach the terminal', async t => {
   const { stdout } = await withoutStack(t, ['diff', 'fine.json', 'hostile.json'], { cwd: folder(t) });
   t.notMatch(stdout, /[\u0000-\u0009\u000b-\u001f]/);
   t.notMatch(stdout, /^\s*::/m);
 });
 
-t.test('what is no whole report is refused in one line, with a way out', async t => {
+t.test('an incomplete report is refused in one line, with a hint', async t => {
   const cwd = folder(t);
   for (const [file, reason] of [
-    ['gone.json', 'gone\\.json: there is no such file or directory'],
-    ['config.yaml', 'config\\.yaml: it is no JSON: .*'],
-    ['interrupted.json', 'interrupted\\.json: its run ended with 130, interrupted: it is not whole'],
-    ['-', 'standard input: it is empty'],
+    ['gone.json', 'gone\\.json: no such file or directory'],
+    ['config.yaml', 'config\\.yaml: the file is not valid JSON: .*'],
+    ['interrupted.json', 'interrupted\\.json: the run exited with code 130, interrupted: the report is incomplete'],
+    ['-', 'standard input: the file is empty'],
   ] as const)
     for (const args of [
       ['diff', 'fine.json', file],

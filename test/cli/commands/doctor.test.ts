@@ -53,18 +53,18 @@ async function doctor(t: Test, about: Reviewer, ...args: readonly string[]): Pro
   return await withoutStack(t, ['doctor', '--no-config', '--kubeconfig', config, ...args]);
 }
 
-t.test('everything is allowed: exit 0, and nothing to grant', async t => {
+t.test('with all permissions, doctor exits with 0 and prints no role', async t => {
   const { exit, stdout, stderr } = await doctor(t, {}, ...named);
   t.same([exit, stderr], [0, '']);
   t.match(stdout, /^OK: everything is allowed {2}context test \(http:\/\/127\.0\.0\.1:\d+, v1\.34\.0\)\n/);
   t.match(stdout, /\n {2}as jane, in groups sre, system:authenticated\n/);
   t.match(stdout, /\n {2}✓ list nodes\n {2}✓ list leases \(coordination\.k8s\.io\)\n/);
-  t.match(stdout, /prediction: .* The run itself decides/);
+  t.match(stdout, /prediction: .* only if a check needs it during the run/);
   t.notMatch(stdout, /ClusterRole|warning/);
   t.equal((await doctor(t, {}, ...named, '-o', 'yaml')).stdout, '');
 });
 
-t.test('what is denied is named with the checks that it blinds; yaml is just what is missing', async t => {
+t.test('denied permissions are listed with the affected checks, and yaml prints only the missing roles', async t => {
   const about = { status: refusing('leases') };
   const { exit, stdout } = await doctor(t, about, ...named);
   t.equal(exit, 3);
@@ -90,14 +90,14 @@ t.test('what is denied is named with the checks that it blinds; yaml is just wha
   });
 });
 
-t.test('what would not block is exit 0', async t => {
+t.test('denied permissions that would not block give exit code 0', async t => {
   const { exit, stdout } = await doctor(t, { status: refusing('leases') }, ...named, '--fail-on', 'critical');
   t.equal(exit, 0);
   t.match(stdout, /^OK: nothing that is missing blocks/);
   t.match(stdout, /\n {6}can turn inconclusive: node\/lease-stale\n/);
 });
 
-t.test('json holds all of it', async t => {
+t.test('json contains the complete diagnosis', async t => {
   const { exit, stdout } = await doctor(t, { status: refusing('leases') }, ...named, '-o', 'json');
   const found = JSON.parse(stdout);
   t.equal(found.exit, exit);
@@ -122,18 +122,18 @@ t.test('json holds all of it', async t => {
   });
 });
 
-t.test('an authorizer that cannot evaluate is unknown: it may block, and there is nothing to grant', async t => {
+t.test('an authorizer error makes a permission unknown: it may block, and no role is printed', async t => {
   const status = ({ resource }: Asked): object =>
     resource === 'leases' ? { allowed: false, evaluationError: 'webhook "policy" timed out' } : { allowed: true };
   const { exit, stdout } = await doctor(t, { status }, ...named);
   t.equal(exit, 3);
   t.match(stdout, /\? list leases \(coordination\.k8s\.io\): unknown \(webhook "policy" timed out\)\n/);
   t.match(stdout, /\n {6}can turn inconclusive, and block: node\/lease-stale\n/);
-  t.match(stdout, /warning: the server did not answer 1 of 2 questions/);
+  t.match(stdout, /warning: the server did not answer 1 of 2 access reviews/);
   t.notMatch(stdout, /denied|kind: ClusterRole/);
 });
 
-t.test('with -n each namespace is asked about by itself', async t => {
+t.test('with -n, each namespace is reviewed separately', async t => {
   const asked: Asked[] = [];
   const status = (one: Asked): object => {
     asked.push(one);
@@ -168,14 +168,14 @@ t.test('clocks that differ by more than a minute are a warning', async t => {
   t.notMatch((await doctor(t, { date: near }, ...named)).stdout, /clock/);
 });
 
-t.test('nobody is bound to anything where the server takes us for nobody', async t => {
+t.test('no binding is printed for an anonymous user', async t => {
   const { stdout } = await doctor(t, { user: { username: 'system:anonymous' }, status: refusing('leases') }, ...named);
-  t.match(stdout, /warning: the server takes you for nobody/);
+  t.match(stdout, /warning: the API server treats you as anonymous/);
   t.match(stdout, /kind: ClusterRole\n/);
   t.notMatch(stdout, /kind: ClusterRoleBinding/);
 });
 
-t.test('names that the server gives reach no terminal as commands', async t => {
+t.test('control sequences in names from the server do not reach the terminal', async t => {
   const user = { username: 'ja\u001b[31mne\nOK', groups: ['\u202egroup'] };
   const status = (): object => ({ allowed: false, reason: 'no\u001b]0;title\u0007\n::error::x' });
   const { stdout } = await doctor(t, { user, status }, ...named, '--color', 'never');
@@ -183,12 +183,12 @@ t.test('names that the server gives reach no terminal as commands', async t => {
   t.notMatch(stdout, /^(OK|::error)/m);
 });
 
-t.test('waivers are drafted for what is denied, and a person has to fill them in', async t => {
+t.test('waivers are drafted for denied permissions, with owner and expiry left empty', async t => {
   const path = join(t.testdir({}), 'waivers.yaml');
   const about = { status: refusing('leases') };
   const { exit, stderr } = await doctor(t, about, ...named, '--write-waivers', path);
   t.equal(exit, 3);
-  t.match(stderr, /1 waiver drafted in .*waivers\.yaml; fill in owner and until, or it is refused\n/);
+  t.match(stderr, /1 waiver drafted in .*waivers\.yaml; fill in owner and until, or the file is refused\n/);
   const text = readFileSync(path, 'utf8');
   t.match(text, /^ {4}owner: ''\n {4}until: ''$/m);
   t.same(parse(text), {
@@ -219,22 +219,22 @@ t.test('waivers are drafted for what is denied, and a person has to fill them in
   t.match(parse(readFileSync(filled, 'utf8')).waivers, [{ owner: 'team-node', until: '2027-01-31' }]);
 });
 
-t.test('nothing to accept: no file', async t => {
+t.test('without denied permissions, no waivers file is written', async t => {
   const path = join(t.testdir({}), 'waivers.yaml');
   const { exit, stderr } = await doctor(t, {}, ...named, '--write-waivers', path);
   t.equal(exit, 0);
-  t.match(stderr, /nothing is denied .*: .*waivers\.yaml was not written\n/);
+  t.match(stderr, /no denied permission .*: .*waivers\.yaml was not written\n/);
   t.throws(() => statSync(path));
 });
 
-t.test('mistakes are exit 2, before anybody is asked', async t => {
+t.test('usage errors give exit code 2 before any request', async t => {
   const folder = t.testdir({ 'there.yaml': 'mine\n', empty: {} });
   const cases = [
-    [['--write-waivers', join(folder, 'there.yaml')], /there\.yaml exists already\n {2}choose another name/],
-    [['--write-waivers', join(folder, 'x.json')], /its name must end in \.yaml or \.yml/],
-    [['--owner', 'me'], /--owner and --until fill in --write-waivers/],
-    [['--write-waivers', join(folder, 'x.yaml'), '--until', 'tomorrow'], /It takes a day such as/],
-    [['--write-waivers', join(folder, 'x.yaml'), '--until', '2027-02-45'], /It takes a day such as/],
+    [['--write-waivers', join(folder, 'there.yaml')], /there\.yaml already exists\n {2}choose another name/],
+    [['--write-waivers', join(folder, 'x.json')], /the file name must end in \.yaml or \.yml/],
+    [['--owner', 'me'], /--owner and --until need --write-waivers/],
+    [['--write-waivers', join(folder, 'x.yaml'), '--until', 'tomorrow'], /Expected a date such as/],
+    [['--write-waivers', join(folder, 'x.yaml'), '--until', '2027-02-45'], /Expected a date such as/],
     [['nodes/*'], /no check matches "nodes\/\*"/],
     [['--skip', '*/*'], /no check is left to run/],
     [['--request-timeout', 'soon'], /--request-timeout takes a duration.*\n {2}kubefault doctor --help/],
@@ -256,14 +256,14 @@ t.test('mistakes are exit 2, before anybody is asked', async t => {
   t.equal(readFileSync(join(folder, 'there.yaml'), 'utf8'), 'mine\n');
 });
 
-t.test('a folder that is not there is said when there is something to write', async t => {
+t.test('a missing folder is reported when there are waivers to write', async t => {
   const path = join(t.testdir({}), 'none/waivers.yaml');
   const { exit, stderr } = await doctor(t, { status: refusing('leases') }, ...named, '--write-waivers', path);
   t.equal(exit, 2);
-  t.match(stderr, /waivers .*waivers\.yaml cannot be written: there is no such file or directory\n/);
+  t.match(stderr, /waivers .*waivers\.yaml cannot be written: no such file or directory\n/);
 });
 
-t.test('a cluster that cannot be opened is told as a run tells it', async t => {
+t.test('a cluster that cannot be opened gives the same error as in a run', async t => {
   const answers: Readonly<Record<string, Handler>> = {
     'bad credentials': () => 401,
     'no Kubernetes': (_, response) => response.writeHead(200, { 'content-type': 'text/html' }).end('<html>'),

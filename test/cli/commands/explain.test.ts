@@ -6,7 +6,7 @@ import { packageRoot } from '../../../src/package-root.ts';
 import { runKubefault } from '../../run-kubefault.ts';
 import { withoutStack } from '../without-stack.ts';
 
-t.test('the page of a check is printed, without the marks of its generator', async t => {
+t.test('the page of a check is printed without the generator markers', async t => {
   const id = 'service/no-ready-endpoints';
   const { exit, stdout, stderr } = await withoutStack(t, ['explain', '--no-config', id]);
   t.same([exit, stderr], [0, '']);
@@ -39,7 +39,7 @@ t.test('the page that `new` writes for a plugin is printed with what the check d
   t.match(stdout, /\n## What breaks, and why nobody notices\n/);
 });
 
-t.test('an unknown check is refused with the nearest one', async t => {
+t.test('an unknown check is refused with the nearest id', async t => {
   const { exit, stdout, stderr } = await withoutStack(t, ['explain', '--no-config', 'service/no-redy-endpoints']);
   t.same([exit, stdout], [2, '']);
   t.match(
@@ -52,7 +52,7 @@ const example = join(packageRoot, 'clusters/examples/broken-shop');
 const on = async (check: string, object: string, ...more: string[]): Promise<ReturnType<typeof runKubefault>> =>
   await runKubefault(['explain', '--no-config', check, '--on', object, '--snapshot', example, ...more]);
 
-t.test('what a check read, applied and reported about one object', async t => {
+t.test('--on shows what a check read and reported for one object', async t => {
   const { exit, stdout } = await on('service/no-ready-endpoints', 'Service shop/cart');
   t.equal(exit, 0);
   t.match(stdout, /^service\/no-ready-endpoints@\d+ on Service shop\/cart\n/);
@@ -64,10 +64,10 @@ t.test('what a check read, applied and reported about one object', async t => {
   );
 });
 
-t.test('an object that is well, one that is none of its business, and one that a finding is lifted to', async t => {
+t.test('--on explains a healthy object, a skipped object, and a controller that gets the finding', async t => {
   t.match(
     (await on('service/selector-matches-no-pods', 'Service shop/web')).stdout,
-    /Reported\n {2}nothing: it is as it should be\n$/,
+    /Reported\n {2}nothing: the object is healthy\n$/,
   );
   t.match(
     (await on('node/lease-stale', 'Node demo-worker2')).stdout,
@@ -78,7 +78,7 @@ t.test('an object that is well, one that is none of its business, and one that a
   t.ok((lifted.stdout.match(/^Reported$/gm)?.length ?? 0) > 1, 'each Pod of the Deployment');
 });
 
-t.test('a recording ended when the flag says, as for a run', async t => {
+t.test('--captured-at sets the time of a recording, as for a run', async t => {
   const at = (time: string) => on('service/selector-matches-no-pods', 'Service shop/cart', '--captured-at', time);
   t.match((await at('2026-11-21T19:23:11Z')).stdout, / unsettled, counts from 2026-11-21T19:23:29/);
   t.match((await at('2020-01-01T00:00:00Z')).stderr, /--captured-at is before 2026-/);
@@ -93,7 +93,7 @@ t.test('options of the configuration apply', async t => {
   t.match(stdout, /Applied\n {2}grace 1m\n {2}option maxAge = 1m30s\n/);
 });
 
-t.test('so does its grace', async t => {
+t.test('the grace of the configuration applies', async t => {
   const cwd = t.testdir({ 'kubefault.config.yaml': 'grace: 10s\n' });
   const args = ['--on', 'Service shop/cart', '--snapshot', example, '--captured-at', '2026-11-21T19:23:11Z'];
   const { stdout } = await runKubefault(['explain', 'service/selector-matches-no-pods', ...args], { cwd });
@@ -101,7 +101,7 @@ t.test('so does its grace', async t => {
   t.match(stdout, / · grace 10s · it counts\n/);
 });
 
-t.test('what could not be seen is said, and is no "there is none"', async t => {
+t.test('a gap is shown as not seen, and never as an absent object', async t => {
   const cwd = t.testdir({ 'nodes.json': readFileSync(join(example, 'nodes.json'), 'utf8') });
   const args = ['explain', '--no-config', '--snapshot', '.', '--on'];
   const pods = await runKubefault([...args, 'Pod shop/web-1', 'workload/image-pull-failure'], { cwd });
@@ -111,10 +111,10 @@ t.test('what could not be seen is said, and is no "there is none"', async t => {
   t.match(lease.stdout, /Read\n {2}not seen: .*leases.*\n[\s\S]*Reported\n {2}cannot tell: /);
 });
 
-t.test('an object that is not there is refused, with the kinds that the check examines', async t => {
+t.test('an object that does not exist is refused, with the kinds that the check examines', async t => {
   const { exit, stderr } = await on('service/no-ready-endpoints', 'Pod shop/web');
   t.equal(exit, 2);
-  t.match(stderr, /examines no Pod shop\/web: there is none, or it examines only Service\n/);
+  t.match(stderr, /does not examine Pod shop\/web: the object does not exist, or the check examines only Service\n/);
 });
 
 t.test('a failure mode without a check is explained by what it waits for', async t => {

@@ -37,7 +37,7 @@ const file = (...rows: readonly string[]): string => `waivers:\n${rows.join('\n'
 const few = all.map(([check]) => check);
 const recording = [...few, '--snapshot', recorded, '--captured-at', '2026-11-21T19:23:11Z'];
 
-t.test('what is waived is reported and does not block; one waiver less, and it does', async t => {
+t.test('a waived finding is reported and does not block, and blocks without the waiver', async t => {
   const cwd = t.testdir({
     'all.yaml': file(...all.map(([check, on]) => waiver(check, on))),
     'four.yaml': file(...all.slice(1).map(([check, on]) => waiver(check, on))),
@@ -66,7 +66,7 @@ t.test('what is waived is reported and does not block; one waiver less, and it d
   t.match(typo.stderr, /typo\.yaml:2:12: .*node\/heartbeat-los/);
 });
 
-t.test('before and after: what was there does not block, what is new does', async t => {
+t.test('with a baseline, known findings do not block and new findings do', async t => {
   const cwd = t.testdir({});
   const before = await report(t, ['--no-config', ...recording], cwd);
   writeFileSync(join(cwd, 'before.json'), JSON.stringify(before));
@@ -97,7 +97,7 @@ t.test('before and after: what was there does not block, what is new does', asyn
   t.equal((await run(t, ['--no-config', ...recording, '--baseline', 'none.json'], cwd)).exit, 2);
 });
 
-t.test('a pipeline from end to end: baseline, the same again, and the difference', async t => {
+t.test('a pipeline writes a baseline, runs again, and prints the difference', async t => {
   const cwd = t.testdir({});
   await run(t, ['--no-config', ...recording, '-r', 'json=before.json'], cwd);
   const baseline = await withoutStack(t, ['baseline', 'write', 'before.json', '--output', 'baseline.json'], { cwd });
@@ -113,7 +113,7 @@ t.test('a pipeline from end to end: baseline, the same again, and the difference
   t.ok(readFileSync(join(cwd, 'baseline.json'), 'utf8').length < readFileSync(join(cwd, 'before.json'), 'utf8').length);
 });
 
-t.test('another cluster than expected is refused, and one that cannot be told is no pass', async t => {
+t.test('an unexpected cluster is refused, and a cluster that cannot be verified does not pass', async t => {
   const namespaces = [{ metadata: { name: 'kube-system', uid: 'the-one' } }, { metadata: { name: 'shop', uid: 'x' } }];
   const node = { metadata: { name: 'a' }, spec: {}, status: { conditions: [{ type: 'Ready', status: 'True' }] } };
   const service = { metadata: { name: 'web', namespace: 'shop' }, spec: {} };
@@ -144,9 +144,9 @@ t.test('another cluster than expected is refused, and one that cannot be told is
   t.equal(right.exit, 0, right.stdout);
   t.equal(JSON.parse(right.stdout).clusterUid, 'the-one');
   for (const [expect, says] of [
-    ['{ uid: another }', /kube-system is to have the uid another, and it has the-one/],
+    ['{ uid: another }', /kube-system must have the uid another, but it has the-one/],
     ['{ nodes: 2 }', /at least 2 Nodes, and 1 were seen/],
-    ['{ namespaces: [payments] }', /Namespace payments is to exist/],
+    ['{ namespaces: [payments] }', /Namespace payments must exist/],
   ] as const) {
     const wrong = await judge(expect);
     t.equal(wrong.exit, 2);
@@ -158,6 +158,6 @@ t.test('another cluster than expected is refused, and one that cannot be told is
   t.equal(unknown.exit, 3);
   t.match(
     JSON.parse(unknown.stdout).reasons.join('\n'),
-    /kube-system is to have the uid the-one, and that was not seen/,
+    /kube-system must have the uid the-one, but this could not be verified/,
   );
 });

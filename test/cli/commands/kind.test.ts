@@ -35,7 +35,7 @@ function machine(t: Test): { run: (...args: string[]) => Promise<Ended>; asked: 
   };
 }
 
-t.test('up makes a cluster, with a kubeconfig only where one is asked for', async t => {
+t.test('up creates a cluster, and writes a kubeconfig only on request', async t => {
   const { run, asked, folder } = machine(t);
   const { exit, stdout } = await run('up', '--name', 'mine', '--image', 'kindest/node:v1.34.3', '--wait', '0s');
   t.equal(exit, 0);
@@ -49,12 +49,12 @@ t.test('up makes a cluster, with a kubeconfig only where one is asked for', asyn
   t.equal(readFileSync(join(folder, 'config'), 'utf8'), 'kind: Cluster\n', 'the definition goes to kind as it is');
 });
 
-t.test('what is wrong is said with a way out', async t => {
+t.test('errors are printed with a hint', async t => {
   const { run, asked } = machine(t);
   const cases: readonly [readonly string[], number, RegExp][] = [
-    [['up', '--name', 'dev'], 3, /there is a cluster dev already\n.*choose another name/],
-    [['up', '--name', 'Bad_Name'], 3, /"Bad_Name" is no name of a cluster\n.*lower-case/],
-    [['up', 'missing.yaml'], 2, /missing\.yaml cannot be read: there is no such file or directory\n/],
+    [['up', '--name', 'dev'], 3, /cluster dev already exists\n.*choose another name/],
+    [['up', '--name', 'Bad_Name'], 3, /"Bad_Name" is not a valid cluster name\n.*lower-case/],
+    [['up', 'missing.yaml'], 2, /missing\.yaml cannot be read: no such file or directory\n/],
     [['up', '--wait', 'soon'], 2, /--wait takes a duration such as 90s or 1h30m, found "soon"/],
     [['load'], 2, /missing required argument 'image'/],
   ];
@@ -67,33 +67,36 @@ t.test('what is wrong is said with a way out', async t => {
   t.same(asked(), [], 'and nothing was made');
 });
 
-t.test('load takes images and archives', async t => {
+t.test('load accepts images and archives', async t => {
   const { run, asked } = machine(t);
   t.equal((await run('load', 'shop/web:2', 'app.tar', '--name', 'dev')).exit, 0);
   t.same(asked(), ['load docker-image --name dev -- shop/web:2', 'load image-archive --name dev -- app.tar']);
 });
 
-t.test('down deletes, and says so if there was nothing', async t => {
+t.test('down deletes a cluster, and reports if the cluster did not exist', async t => {
   const { run } = machine(t);
   t.match(await run('down', '--name', 'dev'), { exit: 0, stdout: 'cluster dev is deleted\n' });
   t.match(await run('down', '--name', 'prod'), { exit: 0, stdout: 'there is no cluster prod\n' });
 });
 
-t.test('without kind on the PATH', async t => {
+t.test('a missing kind binary is an error with a hint', async t => {
   const { folder } = machine(t);
   writeFileSync(join(folder, 'kind'), '');
   chmodSync(join(folder, 'kind'), 0o644);
   const ended = await runKubefault(['kind', 'up'], { env: { PATH: t.testdir({ empty: {} }) } });
   t.equal(ended.exit, 3);
-  t.match(ended.stderr, /there is no program kind\n.*install kind/);
+  t.match(ended.stderr, /command not found: kind\n.*install kind/);
 });
 
-t.test('a run on a cluster that is not there says which there are', async t => {
+t.test('a run on an unknown kind cluster lists the existing clusters', async t => {
   const { folder } = machine(t);
   const PATH = `${folder}:/usr/bin:/bin`;
   const ended = await runKubefault(['run', '--no-config', '--kind-cluster', 'prod'], { env: { PATH } });
   t.equal(ended.exit, 2);
-  t.match(ended.stderr, /prod is neither a file nor a cluster of kind; there are dev\n.*kubefault kind up --name prod/);
+  t.match(
+    ended.stderr,
+    /prod is neither a file nor a kind cluster; existing clusters: dev\n.*kubefault kind up --name prod/,
+  );
   const both = await runKubefault(['run', '--no-config', '--kind-cluster', 'dev', '--context', 'x'], { env: { PATH } });
   t.equal(both.exit, 2);
   t.match(both.stderr, /'--kind-cluster \[name\|file\]' cannot be used with option '--context <name>'/);

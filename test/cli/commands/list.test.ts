@@ -4,30 +4,27 @@ import { withoutStack } from '../without-stack.ts';
 
 const ids = Object.keys(builtin.checks).toSorted();
 
-t.test('the names are those of all checks, one a line, in order', async t => {
+t.test('the ids of all checks are printed sorted, one per line', async t => {
   const { exit, stdout } = await withoutStack(t, ['list', '--no-config', '-o', 'name']);
   t.equal(exit, 0);
   t.same(stdout.trimEnd().split('\n'), ids);
 });
 
-t.test(
-  'JSON says of each check what it asserts, how much that matters, where it is documented and how it is repaired',
-  async t => {
-    const { exit, stdout } = await withoutStack(t, ['list', '--no-config', '-o', 'json']);
-    t.equal(exit, 0);
-    const rows = JSON.parse(stdout) as readonly Record<string, unknown>[];
-    t.same(
-      rows.map(({ id }) => id),
-      ids,
-    );
-    for (const { id, ...row } of rows) {
-      const { version, severity, profile, title, reference, causedBy = {} } = builtin.checks[String(id)] ?? {};
-      const { guide, ...declared } = { causedBy: {}, ...row } as Record<string, any>;
-      t.same(declared, { version, severity, profile, title, reference, causedBy });
-      for (const part of ['breaks', 'confirm', 'repair', 'waive']) t.ok(guide[part].length > 0, `${id} ${part}`);
-    }
-  },
-);
+t.test('JSON has the title, severity, documentation and repair of each check', async t => {
+  const { exit, stdout } = await withoutStack(t, ['list', '--no-config', '-o', 'json']);
+  t.equal(exit, 0);
+  const rows = JSON.parse(stdout) as readonly Record<string, unknown>[];
+  t.same(
+    rows.map(({ id }) => id),
+    ids,
+  );
+  for (const { id, ...row } of rows) {
+    const { version, severity, profile, title, reference, causedBy = {} } = builtin.checks[String(id)] ?? {};
+    const { guide, ...declared } = { causedBy: {}, ...row } as Record<string, any>;
+    t.same(declared, { version, severity, profile, title, reference, causedBy });
+    for (const part of ['breaks', 'confirm', 'repair', 'waive']) t.ok(guide[part].length > 0, `${id} ${part}`);
+  }
+});
 
 t.test('the table has a line for each check', async t => {
   const { exit, stdout } = await withoutStack(t, ['list', '--no-config']);
@@ -35,7 +32,7 @@ t.test('the table has a line for each check', async t => {
   for (const id of ids) t.match(stdout, new RegExp(`^${id} `, 'm'));
 });
 
-t.test('layers and globs choose checks, and failure modes without a check', async t => {
+t.test('layers and globs select checks, and failure modes without a check', async t => {
   const list = async (...args: string[]): Promise<readonly string[]> => {
     const { stdout } = await withoutStack(t, ['list', '--no-config', '-o', 'name', ...args]);
     return stdout.trimEnd().split('\n');
@@ -67,7 +64,7 @@ t.test('checks of a plugin are listed with their prefix', async t => {
   t.notMatch(named.stdout, /acme:/);
 });
 
-t.test('--all accounts for every failure mode: a check, or why there is none', async t => {
+t.test('--all lists every failure mode with its check, or the reason why it has none', async t => {
   const { stdout } = await withoutStack(t, ['list', '--no-config', '--all', '-o', 'json']);
   const rows = JSON.parse(stdout) as readonly Record<string, unknown>[];
   t.same(

@@ -5,7 +5,7 @@ import t from 'tap';
 import { packageRoot } from '../../../src/package-root.ts';
 import { withoutStack } from '../without-stack.ts';
 
-t.test('a new check is complete, and holds from the first moment', async t => {
+t.test('a new check is complete, and passes verification at once', async t => {
   const cwd = t.testdir({});
   const { exit, stdout } = await withoutStack(t, ['new', 'check', 'storage/volume-unbacked', '--dir', 'ours'], { cwd });
   t.equal(exit, 0);
@@ -21,34 +21,34 @@ t.test('a new check is complete, and holds from the first moment', async t => {
   }
 });
 
-t.test('the folder is called checks unless it is named', async t => {
+t.test('the default folder is checks', async t => {
   const cwd = t.testdir({});
   t.equal((await withoutStack(t, ['new', 'check', 'storage/a'], { cwd })).exit, 0);
   t.ok(readdirSync(join(cwd, 'checks/storage/a')).includes('check.ts'));
 });
 
-t.test('a check that exists is not written over', async t => {
+t.test('an existing check is not overwritten', async t => {
   const cwd = t.testdir({});
   await withoutStack(t, ['new', 'check', 'storage/a'], { cwd });
   const file = join(cwd, 'checks/storage/a/check.ts');
   writeFileSync(file, '// mine');
   const { exit, stdout, stderr } = await withoutStack(t, ['new', 'check', 'storage/a'], { cwd });
   t.same([exit, stdout], [2, '']);
-  t.match(stderr, /checks\/storage\/a exists already\n {2}choose another name; nothing was written/);
+  t.match(stderr, /checks\/storage\/a already exists\n {2}choose another name; nothing was written/);
   t.equal(readFileSync(file, 'utf8'), '// mine');
 });
 
-t.test('a name that is no id is refused, and nothing is written', async t => {
+t.test('an invalid id is refused, and nothing is written', async t => {
   const cwd = t.testdir({});
   for (const id of ['unbacked', 'Storage/x', 'a/b/c', '../x/y', 'a/', 'storage/un_backed', '_template/x']) {
     const { exit, stderr } = await withoutStack(t, ['new', 'check', id], { cwd });
     t.equal(exit, 2, id);
-    t.match(stderr, /a check is called <layer>\/<what-is-wrong>/);
+    t.match(stderr, /a check id has the form <layer>\/<what-is-wrong>/);
   }
   t.same(readdirSync(cwd), []);
 });
 
-t.test('a failure mode that the layer lists gives its title and causes to the check, and leaves the list', async t => {
+t.test('a pending failure mode gives its title and causes to the new check, and is removed from the list', async t => {
   const list = {
     'storage/a': { title: 'A is wrong' },
     'storage/b': {
@@ -94,7 +94,7 @@ t.test('a page that still describes the template is refused once the check has a
   t.notMatch((await withoutStack(t, ['explain', 'local:storage/a', '--plugin', './checks'], { cwd })).stdout, /<!--/);
 });
 
-t.test('--resource writes a whole package, which works at once', async t => {
+t.test('--resource creates a complete package that works at once', async t => {
   const cwd = join(
     t.testdir({ 'acme-checks': { 'package.json': '{ "type": "commonjs", "private": true }' } }),
     'acme-checks',
@@ -125,7 +125,7 @@ t.test('--resource writes a whole package, which works at once', async t => {
   const second = await create('certs/issuer-not-ready', 'cert-manager.io/v1/Issuer');
   t.match(second, {
     exit: 0,
-    stdout: /Kept index\.ts, which was there before\. Add certs\/issuer-not-ready to its checks/,
+    stdout: /Kept index\.ts, which already existed\. Add certs\/issuer-not-ready to its checks/,
   });
   t.match(await create('certs/issuer-not-ready', 'cert-manager.io/v1/Issuer'), { exit: 2, stderr: /exists already/ });
   t.match(await create('certs/x', 'Certificate'), {

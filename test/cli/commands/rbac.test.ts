@@ -18,7 +18,7 @@ t.test('the role of a selection lists what its checks read, and Nodes', async t 
   });
 });
 
-t.test('for namespaces there is a Role in each, and a ClusterRole for what has none', async t => {
+t.test('with namespaces, there is a Role in each, and a ClusterRole for cluster-scoped resources', async t => {
   const args = ['rbac', '--no-config', 'service/target-port-mismatch', '-n', 'shop,other'];
   const { stdout } = await withoutStack(t, args);
   const roles = parseAllDocuments(stdout) as unknown as { toJS: () => any }[];
@@ -32,7 +32,7 @@ t.test('for namespaces there is a Role in each, and a ClusterRole for what has n
   );
 });
 
-t.test('documents are granted by what they need, where they are', async t => {
+t.test('the role grants the permissions that documents need, in their namespaces', async t => {
   const folder = join(packageRoot, 'test/e2e/readers/checks');
   const args = ['rbac', '--no-config', '--plugin', folder, 'local:*/*'];
   const rulesOf = async (...more: string[]): Promise<any> =>

@@ -14,7 +14,7 @@ const recording = [
 ];
 const judge = ['run', '--no-config', '-q', '--reproducible', '--profile', 'all', ...recording];
 
-t.test('a report is written again in other formats, and ends as its run did', async t => {
+t.test('a report is converted to other formats, with the exit code of its run', async t => {
   const cwd = t.testdir({});
   const cli = (...args: string[]) => withoutStack(t, args, { cwd });
   t.equal((await cli(...judge, '-r', 'json=run.json', '-r', 'junit=run.xml', '-r', 'console=run.txt')).exit, 1);
@@ -25,7 +25,7 @@ t.test('a report is written again in other formats, and ends as its run did', as
   t.equal((await cli('report', 'run.json', '-o', 'json')).stdout, readFileSync(join(cwd, 'run.json'), 'utf8'));
 });
 
-t.test('the parts of a run say together what the whole says, and two of three say that one is missing', async t => {
+t.test('merged shards equal the complete run, and a missing shard is reported', async t => {
   const cwd = t.testdir({});
   const cli = (...args: string[]) => withoutStack(t, args, { cwd });
   const whole = JSON.parse((await cli(...judge, '-o', 'json')).stdout);
@@ -45,20 +45,17 @@ t.test('the parts of a run say together what the whole says, and two of three sa
   t.match(JSON.parse(two.stdout).absent, [/part 2 of 3 is missing/]);
 });
 
-t.test('a report that says that it ended better than its checks did is refused', async t => {
+t.test('a report with an exit code that is better than its results is refused', async t => {
   const cwd = t.testdir({});
   const cli = (...args: string[]) => withoutStack(t, args, { cwd });
   const { stdout } = await cli(...judge, '-o', 'json');
   writeFileSync(join(cwd, 'mended.json'), JSON.stringify({ ...JSON.parse(stdout), exit: 0 }));
   const { exit, stderr } = await cli('report', 'mended.json');
   t.equal(exit, 2);
-  t.match(
-    stderr,
-    /mended\.json: it contradicts itself: its run ended with 0, and its checks would have ended it with 1/,
-  );
+  t.match(stderr, /mended\.json: the report is inconsistent: its exit code is 0, but its results give exit code 1/);
 });
 
-t.test('what is no report is refused before anything is written', async t => {
+t.test('a file that is not a report is refused before anything is written', async t => {
   const cwd = t.testdir({
     'x.json': '{}',
     'empty.json': '{"$schema":"urn:kubefault:reports:1","schemaVersion":"1.0","reports":[]}',
@@ -70,7 +67,7 @@ t.test('what is no report is refused before anything is written', async t => {
   }
 });
 
-t.test('several contexts are judged in one run; one of them can be taken out', async t => {
+t.test('several contexts are examined in one run, and --cluster extracts one of them', async t => {
   const { server } = await serve(t, () => 503);
   const one = JSON.parse(kubeconfigFor(server));
   const names = ['red', 'blue', 'green'];
@@ -90,11 +87,11 @@ t.test('several contexts are judged in one run; one of them can be taken out', a
   t.equal(JSON.parse(blue.stdout).fleet.context, 'blue');
   const misspelt = await cli('report', 'all.json', '--cluster', 'blue', '--cluster', 'rde');
   t.equal(misspelt.exit, 2);
-  t.match(misspelt.stderr, /no report is of rde; there are /);
-  t.match((await cli('baseline', 'write', 'all.json')).stderr, /it holds the reports of several clusters/);
+  t.match(misspelt.stderr, /there is no report for cluster rde; available: /);
+  t.match((await cli('baseline', 'write', 'all.json')).stderr, /the file contains reports of several clusters/);
   t.match(
     (await cli('diff', 'all.json', 'all.json')).stderr,
-    /it holds the reports of several clusters: kubefault report/,
+    /the file contains reports of several clusters: kubefault report/,
   );
 
   await cli(...live, ...contexts, '-q', '--shard', '2/2', '-r', 'json=part.json');
@@ -103,13 +100,13 @@ t.test('several contexts are judged in one run; one of them can be taken out', a
     JSON.parse(part.stdout).reports.map(({ cluster, reasons }: any) => [cluster, reasons[0]]),
     [
       ['blue', JSON.parse(blue.stdout).reasons[0]],
-      ['red', 'no report of context red was given: nobody looked at it'],
-      ['green', 'no report of context green was given: nobody looked at it'],
+      ['red', 'no report of context red was given: this cluster has no results'],
+      ['green', 'no report of context green was given: this cluster has no results'],
     ],
   );
 });
 
-t.test('what is wrong with one of several clusters takes no report from the others, and is no pass', async t => {
+t.test('an error in one of several clusters does not pass, and the other clusters are still reported', async t => {
   const { server } = await serve(t, () => 503);
   const cwd = t.testdir({ config: kubeconfigFor(server) });
   const { name } = JSON.parse(kubeconfigFor(server)).contexts[0];
@@ -117,7 +114,7 @@ t.test('what is wrong with one of several clusters takes no report from the othe
   const contexts = ['--context', 'misspelt', '--context', name];
   const ended = await withoutStack(t, [...args, ...contexts, '-r', 'json=all.json', '-r', 'junit=all.xml'], { cwd });
   t.equal(ended.exit, 2, ended.stderr);
-  t.match(ended.stderr, /there is no context "misspelt"; it has /);
+  t.match(ended.stderr, /there is no context "misspelt"; available contexts: /);
   const { reports } = JSON.parse(readFileSync(join(cwd, 'all.json'), 'utf8'));
   t.same(
     reports.map(({ fleet, exit, verdicts }: any) => [fleet.context, exit, verdicts.pass]),
@@ -129,22 +126,25 @@ t.test('what is wrong with one of several clusters takes no report from the othe
   t.match(reports[0].notes, [/there is no context "misspelt"/]);
 });
 
-t.test('what cannot be said of several clusters is refused, and so is a part that there is not', async t => {
+t.test('flags for a single cluster are refused with several contexts, and so is an empty shard', async t => {
   const cwd = t.testdir({ 'config.yaml': 'baseline: before.json\n' });
   const ofConfig = await withoutStack(t, ['run', '-q', '-c', 'config.yaml', '--context', 'a,b'], { cwd });
   t.equal(ofConfig.exit, 2);
-  t.match(ofConfig.stderr, /--baseline is of one cluster, and 2 contexts are given/);
+  t.match(ofConfig.stderr, /--baseline applies to a single cluster, but 2 contexts are given/);
   const rows: readonly (readonly [string[], RegExp])[] = [
-    [['--context', 'a,b', '--cluster-name', 'c'], /--cluster-name is of one cluster, and 2 contexts are given/],
-    [['--context', 'a,b', '--record', 'x.tar.gz'], /--record is of one cluster, and 2 contexts are given/],
+    [
+      ['--context', 'a,b', '--cluster-name', 'c'],
+      /--cluster-name applies to a single cluster, but 2 contexts are given/,
+    ],
+    [['--context', 'a,b', '--record', 'x.tar.gz'], /--record applies to a single cluster, but 2 contexts are given/],
     [['--context', 'a', '--context', 'a'], /--context a is given twice/],
-    [['--context', 'a,b', '--shard', '1/3'], /there are only 2 contexts to deal out/],
-    [['--shard', '0/2'], /It takes i\/n with 1 <= i <= n/],
-    [['--shard', '3/2'], /It takes i\/n/],
-    [['--shard', '2'], /It takes i\/n/],
+    [['--context', 'a,b', '--shard', '1/3'], /there are only 2 contexts to distribute/],
+    [['--shard', '0/2'], /Expected i\/n with 1 <= i <= n/],
+    [['--shard', '3/2'], /Expected i\/n/],
+    [['--shard', '2'], /Expected i\/n/],
     [
       ['service/no-ready-endpoints', '--shard', '1/2', ...recording],
-      /the selected checks are of 1 layers, and a layer stays whole/,
+      /the selected checks belong to 1 layers, and a layer cannot be split/,
     ],
   ];
   for (const [args, message] of rows) {

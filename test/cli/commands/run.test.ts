@@ -20,7 +20,7 @@ const report = async (t: Test, args: readonly string[], options?: Parameters<typ
   return json;
 };
 
-t.test('a finding that blocks is exit 1', async t => {
+t.test('a blocking finding gives exit code 1', async t => {
   const { exit, reasons, checks } = await report(t, ['--no-config', ...recording]);
   t.equal(exit, 1);
   t.match(reasons[0], /findings? of severity high or worse/);
@@ -32,7 +32,7 @@ t.test('a finding that blocks is exit 1', async t => {
   });
 });
 
-t.test('nothing that blocks is exit 0: another threshold, or a check that passes', async t => {
+t.test('a passing check, or a finding below the threshold, gives exit code 0', async t => {
   t.equal((await run(t, ['--no-config', ...recording, '--fail-on', 'never'])).exit, 0);
   const { exit, checks } = await report(t, ['--no-config', ...snapshot, 'service/target-port-mismatch']);
   t.equal(exit, 0);
@@ -40,7 +40,7 @@ t.test('nothing that blocks is exit 0: another threshold, or a check that passes
   t.equal(checks.length, 1);
 });
 
-t.test('what cannot be told is exit 3, and 1 beats 3', async t => {
+t.test('an inconclusive check gives exit code 3, and 1 takes precedence over 3', async t => {
   const path = t.testdir({});
   cpSync(recorded, path, { recursive: true });
   rmSync(join(path, 'pods.json'));
@@ -59,7 +59,7 @@ t.test('what cannot be told is exit 3, and 1 beats 3', async t => {
   t.match(reasons.join('\n'), /no Ready Node was seen/);
 });
 
-t.test('each namespace has to be there: one that was seen says nothing of another', async t => {
+t.test('each selected namespace must exist, even if another one does', async t => {
   const both = await report(t, ['--no-config', ...recording, '-n', 'default, shop']);
   t.equal(both.exit, 1);
   t.same(both.namespaces, ['default', 'shop']);
@@ -67,7 +67,7 @@ t.test('each namespace has to be there: one that was seen says nothing of anothe
   t.same([exit, reasons], [3, ['there is no namespace shpo; the nearest is shop']]);
 });
 
-t.test('-l and --exclude-namespace choose what is examined, and not what is read', async t => {
+t.test('-l and --exclude-namespace select what is examined, and not what is read', async t => {
   const cart = await report(t, ['--no-config', ...snapshot, '-l', 'app=cart']);
   const objects = cart.checks.flatMap(({ findings }: any) => findings.map(({ on }: any) => `${on.kind} ${on.name}`));
   t.same([cart.exit, [...new Set(objects)]], [1, ['Service cart']]);
@@ -91,7 +91,7 @@ t.test('a recording can come through a pipe, and the report can be YAML', async 
   t.match(parse(stdout), { exit: 1, target: 'recording from standard input', verdicts: { fail: 1 } });
 });
 
-t.test('a cluster that is not the expected one is exit 2, and no old report of another stands', async t => {
+t.test('an unexpected cluster gives exit code 2, and removes the old report', async t => {
   const cwd = t.testdir({ 'out.json': '{"exit":0}', 'config.yaml': 'expect: { nodes: 50 }\n' });
   const { exit, stderr } = await run(t, ['-c', 'config.yaml', ...snapshot, '-r', 'json=out.json'], { cwd });
   t.equal(exit, 2);
@@ -100,7 +100,7 @@ t.test('a cluster that is not the expected one is exit 2, and no old report of a
   t.same([written.exit, written.verdicts.pass], [3, 0]);
 });
 
-t.test('a cluster that cannot be read is reported by the name that it has on other days', async t => {
+t.test('an unreadable cluster is reported under its usual name', async t => {
   const one = JSON.parse(kubeconfigFor('https://127.0.0.1:1'));
   const config = { ...one, contexts: [{ ...one.contexts[0], name: 'staging' }], 'current-context': 'staging' };
   const cwd = t.testdir({ config: JSON.stringify(config) });
@@ -115,7 +115,7 @@ t.test('a cluster that cannot be read is reported by the name that it has on oth
   t.equal(empty.cluster, 'staging');
 });
 
-t.test('what was asked for wrongly is exit 2, with a way out, and nothing on standard output', async t => {
+t.test('a usage error gives exit code 2, a hint, and nothing on standard output', async t => {
   const path = t.testdir({
     '.git': {},
     empty: {},
@@ -127,20 +127,20 @@ t.test('what was asked for wrongly is exit 2, with a way out, and nothing on sta
     [['--no-config', ...recording, 'servcie/*'], /no check matches "servcie\/\*"/],
     [['--no-config', ...recording, 'service/no-redy-endpoints'], /the nearest is service\/no-ready-endpoints/],
     [['--no-config', ...recording, '--skip', '*/*'], /no check is left to run/],
-    [['--no-config', '--snapshot', 'nowhere'], /snapshot nowhere: there is no such file or directory/],
-    [['--no-config', '--snapshot', 'empty'], /snapshot empty: it holds no \.json/],
+    [['--no-config', '--snapshot', 'nowhere'], /snapshot nowhere: no such file or directory/],
+    [['--no-config', '--snapshot', 'empty'], /snapshot empty: the recording contains no \.json/],
     [['--no-config', '--snapshot', 'recording'], /snapshot recording\/a\.json:2:\d+: /],
     [['--no-config', '--snapshot', recorded, '--captured-at', '2020-01-01T00:00:00Z'], /--captured-at is before 2026-/],
     [['--no-config', '--snapshot', recorded, '--captured-at', 'noon'], /--captured-at takes an RFC 3339 time/],
     [['--no-config', ...recording, '--grace', 'soon'], /--grace takes a duration such as 90s/],
     [['--no-config', ...recording, '--timeout', '5'], /--timeout takes a duration/],
-    [['--no-config', ...recording, '--timeout', '0s'], /--timeout 0s leaves no time for anything/],
+    [['--no-config', ...recording, '--timeout', '0s'], /--timeout must be longer than 0s/],
     [['--no-config', ...recording, ''], /no check matches ""/],
     [['--no-config'], /no cluster to read: .*\n {2}kubefault run --kubeconfig FILE/],
-    [['--no-config', '--kubeconfig', 'nowhere'], /kubeconfig nowhere: there is no such file/],
+    [['--no-config', '--kubeconfig', 'nowhere'], /kubeconfig nowhere: no such file/],
     [['-c', 'bad.yaml', ...recording], /bad\.yaml:1:1: the configuration has no "failon"; did you mean "failOn"\?/],
     [['-c', 'broken.json', ...recording], /broken\.json:1:2: /],
-    [['-c', 'nowhere.yaml', ...recording], /configuration nowhere\.yaml cannot be read: there is no such file/],
+    [['-c', 'nowhere.yaml', ...recording], /configuration nowhere\.yaml cannot be read: no such file/],
     [['--no-config', ...recording, '--plugin', './nowhere'], /plugin \.\/nowhere cannot be loaded: there is no folder/],
   ] as const;
   const ended = await Promise.all(
@@ -153,7 +153,7 @@ t.test('what was asked for wrongly is exit 2, with a way out, and nothing on sta
   }
 });
 
-t.test('the nearest configuration counts, flags win over it, and --no-config over both', async t => {
+t.test('the nearest configuration is used, flags override it, and --no-config ignores it', async t => {
   const path = t.testdir({
     '.git': {},
     'kubefault.config.yaml': 'profile: all\nfailOn: never\nskip: ["node/*"]\nreporters: ["json=out.json"]\n',
@@ -186,11 +186,11 @@ t.test('a relative configuration in TypeScript is read, and its options reach th
   t.equal(exit, 2);
   t.match(
     stderr,
-    /b\.ts \(checks\.service\/no-ready-endpoints\.options\.ignoreScaledToZero\): .* is of type boolean, found "yes"/,
+    /b\.ts \(checks\.service\/no-ready-endpoints\.options\.ignoreScaledToZero\): .* must be of type boolean, found "yes"/,
   );
 });
 
-t.test('an in-house check of a configuration is judged beside ours', async t => {
+t.test('a custom check from the configuration runs beside the built-in checks', async t => {
   const check = `
     import { Service } from 'kubefault/resources';
     import { defineCheck } from 'kubefault/sdk';
@@ -215,7 +215,7 @@ t.test('an in-house check of a configuration is judged beside ours', async t => 
   t.match(bundle, [{ plugin: 'kubefault' }, { plugin: 'local', checks: 1 }]);
 });
 
-t.test('a signal ends a run that hangs: what is known is reported, and the rest is a gap', async t => {
+t.test('a signal stops a run that hangs, and unread evidence is reported as a gap', async t => {
   for (const [signal, code] of [
     ['SIGINT', 130],
     ['SIGTERM', 143],
@@ -275,7 +275,7 @@ t.test('a dry run says what would run and be read, and reads nothing', async t =
     lines.filter(line => line.startsWith('list ')),
     ['list  coordination.k8s.io/v1/Lease', 'list  v1/Node'],
   );
-  t.ok(lines.includes('leave service/no-ready-endpoints: not among the checks named'));
+  t.ok(lines.includes('leave service/no-ready-endpoints: not among the named checks'));
 });
 
 t.test('the report names each plugin with its version and digest', async t => {
@@ -283,20 +283,20 @@ t.test('the report names each plugin with its version and digest', async t => {
   t.match(bundle, [{ plugin: 'kubefault', version: /^\d+\.\d+\.\d+$/, digest: /^sha256:[0-9a-f]{16}$/ }]);
 });
 
-t.test('of two recordings, none passes unexamined', async t => {
+t.test('if two recordings are given, neither passes unexamined', async t => {
   const { exit, stdout, stderr } = await run(t, ['--no-config', '--snapshot', 'broken', ...snapshot]);
   t.same([exit, stdout], [2, '']);
-  t.match(stderr, /given twice, and broken would not be examined/);
+  t.match(stderr, /given twice, so broken would not be examined/);
 });
 
-t.test('a flag that makes no sense is refused before anything is read', async t => {
+t.test('an invalid flag is refused before anything is read', async t => {
   for (const [args, says] of [
     [['--qps', 'many'], /number above 0/],
     [['--qps', '0'], /number above 0/],
     [['--grace', 'soon'], /--grace takes a duration/],
     [['--timeout', '5'], /--timeout takes a duration/],
-    [['--captured-at', '2026-01-01T00:00:00Z'], /--captured-at says when a --snapshot was recorded/],
-    [['--kind-cluster', 'one', '--kind-cluster', 'other'], /given twice, and one would not be examined/],
+    [['--captured-at', '2026-01-01T00:00:00Z'], /--captured-at needs a --snapshot/],
+    [['--kind-cluster', 'one', '--kind-cluster', 'other'], /given twice, so one would not be examined/],
   ] as const) {
     const { exit, stdout, stderr } = await run(t, ['--no-config', '--kubeconfig', '/nonexistent', ...args]);
     t.same([exit, stdout], [2, '']);

@@ -9,7 +9,7 @@ t.test('each scenario is listed with the checks that it proves', async t => {
   t.match(stdout, /^selector-typo: .+\n {2}.*service\/selector-matches-no-pods/m);
 });
 
-t.test('what is asked for and not there is refused before a cluster is made', async t => {
+t.test('an unknown scenario or a missing input is refused before a cluster is created', async t => {
   const cwd = t.testdir({
     'report.json': '{"checks": []}',
     'odd.json': '{"scenarios": {"a": {"on": {"v1": 5}}}}',
@@ -21,11 +21,11 @@ t.test('what is asked for and not there is refused before a cluster is made', as
     return stderr;
   };
   t.match(await run('selector-tpyo'), /selector-typo/);
-  t.match(await run('--repeat', '0'), /whole number above 0/);
-  t.match(await run('--add'), /give the file to add to, as --json/);
+  t.match(await run('--repeat', '0'), /integer above 0/);
+  t.match(await run('--add'), /--add needs --json <file>/);
   for (const file of ['report.json', 'odd.json', 'no']) {
     const before = readFileSync(join(cwd, file), 'utf8');
-    t.match(await run('--add', '--json', file), new RegExp(`${file} is no file that scenario run --json wrote`));
+    t.match(await run('--add', '--json', file), new RegExp(`${file} was not written by scenario run --json`));
     t.equal(readFileSync(join(cwd, file), 'utf8'), before, 'and stays as it is');
   }
 });

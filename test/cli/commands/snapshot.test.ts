@@ -42,7 +42,7 @@ const cluster = (t: Test) =>
     return items ? { kind: `${kinds[plural]}List`, apiVersion: 'v1', metadata: { resourceVersion: '1' }, items } : 403;
   });
 
-t.test('a cluster is recorded, shown, verified and judged again with the same verdicts', async t => {
+t.test('a cluster is recorded, shown, verified and examined again with the same verdicts', async t => {
   const { server, requests } = await cluster(t);
   const cwd = t.testdir({ kubeconfig: kubeconfigFor(server) });
   const snapshot = (...args: string[]) => withoutStack(t, ['snapshot', ...args], { cwd });
@@ -51,7 +51,7 @@ t.test('a cluster is recorded, shown, verified and judged again with the same ve
   t.match(created.stdout, /v1\/Pod +1\n/);
   t.match(created.stdout, /v1\/ConfigMap +not recorded: listing configmaps in all namespaces: refused \(403\)/);
   t.match(created.stdout, /pods\/log +2\n/, 'the current and the previous log of what was restarted');
-  t.match(created.stdout, /nodes\/configz +0, and 1 that could not be had: .*--allow node-proxy/);
+  t.match(created.stdout, /nodes\/configz +0, and 1 that could not be read: .*--allow node-proxy/);
   t.equal(statSync(join(cwd, 'x.tar.gz')).mode & 0o777, 0o600);
   t.ok(requests.every(({ method }) => method === 'GET'));
   t.equal((await snapshot('show', 'x.tar.gz')).stdout, created.stdout);
@@ -66,7 +66,7 @@ t.test('a cluster is recorded, shown, verified and judged again with the same ve
   t.notMatch(live.stdout, /planted-value/);
 });
 
-t.test('a server cannot put commands into the log of who records it, or looks at the recording', async t => {
+t.test('control sequences from a server reach neither the output of create nor of show', async t => {
   const { server } = await serve(t, ({ url }) =>
     url === '/version' ? { gitVersion: 'v1\n::error::x\n##vso[task.complete]\u001b[2J' } : 403,
   );
@@ -80,7 +80,7 @@ t.test('a server cannot put commands into the log of who records it, or looks at
   t.match(said[1]?.stdout, '::error::x', 'it is there, as text');
 });
 
-t.test('a run keeps what it read, and a recording that cannot be written does not cost the reports', async t => {
+t.test('a run records what it read, and still writes its reports if the recording fails', async t => {
   const { server } = await cluster(t);
   const cwd = t.testdir({ kubeconfig: kubeconfigFor(server) });
   const run = (...args: string[]) =>
@@ -93,7 +93,7 @@ t.test('a run keeps what it read, and a recording that cannot be written does no
   t.match(JSON.parse(readFileSync(join(cwd, 'out2.json'), 'utf8')), { checks: [{}] });
 });
 
-t.test('what a finding rests on becomes a fixture, on which the check says the same', async t => {
+t.test('the evidence of a finding becomes a fixture that gives the same finding', async t => {
   const cwd = t.testdir({});
   const { exit, stderr } = await withoutStack(
     t,
@@ -110,10 +110,10 @@ t.test('what a finding rests on becomes a fixture, on which the check says the s
   t.match(stderr, /workload\/image-pull-failure: fixtures\/.*, 1 object\n/);
 });
 
-t.test('a recording that was changed, is of another kind or is not there is refused', async t => {
+t.test('a changed, foreign or missing recording is refused', async t => {
   const cwd = t.testdir({ 'text.tar.gz': 'x' });
   for (const [args, says] of [
-    [['verify', 'text.tar.gz'], /it is no recording of kubefault/],
+    [['verify', 'text.tar.gz'], /not a kubefault recording/],
     [['show', 'none.tar.gz'], /no such file/],
     [['create', 'x.tar.gz', '--kubeconfig', 'none', '--no-config'], /kubeconfig none/],
   ] as const) {

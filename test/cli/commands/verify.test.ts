@@ -23,7 +23,7 @@ async function checks(t: Test) {
   };
 }
 
-t.test('a check that breaks its contract is exit 1, and the law is named', async t => {
+t.test('a check that breaks its contract gives exit code 1, and the law is named', async t => {
   const { change, verify } = await checks(t);
   change('check.ts', /ignores: .*\n/, '');
   const { exit, stdout } = await verify();
@@ -31,15 +31,15 @@ t.test('a check that breaks its contract is exit 1, and the law is named', async
   t.match(stdout, /^✗ storage\/a: \d+ of \d+ laws hold\n {4}na-being-deleted is not-applicable\n {8}/m);
 });
 
-t.test('checks can be named, and the lock is left alone then', async t => {
+t.test('if checks are named, the lock is ignored', async t => {
   const { path, lock, verify } = await checks(t);
   await withoutStack(t, ['new', 'check', 'storage/b', '--dir', path]);
   writeFileSync(lock, 'no JSON');
   const { exit, stdout } = await verify('storage/b');
   t.equal(exit, 0);
   t.match(stdout, /^✓ storage\/b: \d+ of \d+ laws hold\n$/);
-  t.match(await verify('storage/c'), { exit: 2, stderr: /it holds no storage\/c\/check\.ts/ });
-  t.match(await verify('storage/b', '--write-lock'), { exit: 2, stderr: /--write-lock keeps the verdicts of all/ });
+  t.match(await verify('storage/c'), { exit: 2, stderr: /the folder contains no storage\/c\/check\.ts/ });
+  t.match(await verify('storage/b', '--write-lock'), { exit: 2, stderr: /--write-lock applies to all checks/ });
 });
 
 t.test('a fixture that no row names, and a row without a fixture, are named', async t => {
@@ -53,25 +53,25 @@ t.test('a fixture that no row names, and a row without a fixture, are named', as
   t.match(stdout, /\n {8}pass-not-paused has no file fixtures\/pass-not-paused\.yaml\n/);
 });
 
-t.test('what cannot be verified is exit 2 and says which file', async t => {
+t.test('a check that cannot be verified gives exit code 2 and the name of the file', async t => {
   const { path, file, verify } = await checks(t);
   writeFileSync(file('fixtures/pass-not-paused.yaml'), 'kind: [');
   const broken = await verify();
   t.equal(broken.exit, 2);
   t.match(broken.stderr, /pass-not-paused\.yaml/);
   writeFileSync(file('contract.ts'), 'export default 7;');
-  t.match(await verify(), { exit: 2, stderr: /contract\.ts: its default export is no contract/ });
+  t.match(await verify(), { exit: 2, stderr: /contract\.ts: the default export is not a contract/ });
   writeFileSync(file('contract.ts'), 'throw new Error("not today");');
   t.match(await verify(), { exit: 2, stderr: /contract\.ts: not today/ });
   rmSync(file('contract.ts'));
   t.match(await verify(), { exit: 2, stderr: /storage\/a: there is no contract\.ts beside check\.ts/ });
   t.match(await withoutStack(t, ['verify', join(path, 'nowhere')]), {
     exit: 2,
-    stderr: /nowhere: there is no such folder/,
+    stderr: /nowhere: the folder of checks does not exist/,
   });
   t.match(await withoutStack(t, ['verify', join(path, 'storage/a/fixtures')]), {
     exit: 2,
-    stderr: /holds no <layer>\/<name>\/check\.ts/,
+    stderr: /contains no <layer>\/<name>\/check\.ts/,
   });
 });
 
@@ -83,7 +83,7 @@ t.test('a folder without a lock is not locked', async t => {
   t.equal((await verify()).exit, 0);
 });
 
-t.test('a verdict that changes needs a new version, and the lock says of which check', async t => {
+t.test('a changed verdict needs a new version, and the error names the check', async t => {
   const { change, verify, lock } = await checks(t);
   t.equal((await verify('--write-lock')).exit, 0);
   const locked = readFileSync(lock, 'utf8');
@@ -93,7 +93,7 @@ t.test('a verdict that changes needs a new version, and the lock says of which c
   // All laws hold; only the severity of the finding is another one.
   change('check.ts', "severity: 'low'", "severity: 'medium'");
   const changed =
-    /^✓ storage\/a: (\d+) of \1 laws hold\n✗ storage\/a: fail-paused is judged otherwise than before; raise version to 2\n/;
+    /^✓ storage\/a: (\d+) of \1 laws hold\n✗ storage\/a: fail-paused has another result than before; raise version to 2\n/;
   t.match(await verify(), { exit: 1, stdout: changed });
   t.match(await verify('--write-lock'), { exit: 1, stdout: changed });
   t.equal(readFileSync(lock, 'utf8'), locked, 'the lock cannot be written over a verdict');
@@ -110,7 +110,7 @@ t.test('a verdict that changes needs a new version, and the lock says of which c
   t.match(await verify(), { exit: 1, stdout: /storage\/a: version 1 is below 2, which is locked/ });
 });
 
-t.test('another fixture is another question: its verdict may differ', async t => {
+t.test('a changed fixture may have another verdict without a new version', async t => {
   const { change, verify } = await checks(t);
   await verify('--write-lock');
   change('fixtures/pass-not-paused.yaml', 'replicas: 2', 'replicas: 3');
@@ -132,7 +132,7 @@ t.test('as soon as one check has a lock, a new check needs one', async t => {
   t.equal((await verify()).exit, 0);
 });
 
-t.test('a lock that git could not merge is named', async t => {
+t.test('a lock with a merge conflict is named', async t => {
   const { lock, verify } = await checks(t);
   writeFileSync(lock, '<<<<<<< HEAD\n{}\n');
   t.match(await verify(), { exit: 2, stderr: /storage\/a\/lock\.json cannot be read: .*\n.*--write-lock/ });
@@ -193,7 +193,7 @@ export default defineContract(check, {
 `,
   });
 
-t.test('the one lock file of version 0.1.0 still holds, until --write-lock moves its verdicts', async t => {
+t.test('the single lock file of version 0.1.0 still applies, until --write-lock migrates its verdicts', async t => {
   const path = lockedByFirstRelease(t);
   const [old, own] = [join(path, 'contracts.lock.json'), join(path, 'pods/host-network/lock.json')];
   const locked = JSON.parse(readFileSync(old, 'utf8'))['pods/host-network'];
@@ -206,7 +206,7 @@ t.test('the one lock file of version 0.1.0 still holds, until --write-lock moves
   change("severity: 'low'", "severity: 'medium'");
   const changed = {
     exit: 1,
-    stdout: /\n✗ pods\/host-network: fail-shared is judged otherwise than before; raise version to 4\n$/,
+    stdout: /\n✗ pods\/host-network: fail-shared has another result than before; raise version to 4\n$/,
   };
   t.match(await verify(), changed);
   t.match(await verify('--write-lock'), changed);
@@ -221,7 +221,7 @@ t.test('the one lock file of version 0.1.0 still holds, until --write-lock moves
   change("severity: 'medium'", "severity: 'low'");
   t.match(await verify('--write-lock'), {
     exit: 0,
-    stdout: /contracts\.lock\.json is removed: its verdicts are now in a lock\.json in the folder of each check\n$/,
+    stdout: /contracts\.lock\.json was removed: its verdicts are now in a lock\.json in the folder of each check\n$/,
   });
   t.notOk(existsSync(old));
   t.same(JSON.parse(readFileSync(own, 'utf8')), locked, 'no verdict is lost');

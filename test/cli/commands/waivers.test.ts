@@ -7,7 +7,7 @@ const waiver = (check: string, until: string, more = ''): string =>
 const far = '2999-01-31';
 const day = (offset: number): string => new Date(Date.now() + offset * 86_400_000).toISOString().slice(0, 10);
 
-t.test('lint says what is over and what is too broad, and is 1 for it', async t => {
+t.test('lint reports expired and broad waivers, and exits with 1', async t => {
   const cwd = t.testdir({
     'fine.yaml': `waivers:\n${waiver('service/no-ready-endpoints', day(30))}`,
     'tomorrow.yaml': `waivers:\n${waiver('service/no-ready-endpoints', day(1))}`,
@@ -20,7 +20,7 @@ t.test('lint says what is over and what is too broad, and is 1 for it', async t 
     [
       'over.yaml',
       1,
-      /^✗ Waiver service\/no-ready-endpoints Service shop\/cart ended with .* team-shop answers for it: moves \(over\.yaml:2:5\)\n$/,
+      /^✗ Waiver service\/no-ready-endpoints Service shop\/cart expired after .* owner team-shop: moves \(over\.yaml:2:5\)\n$/,
     ],
     ['broad.yaml', 1, /is too broad: service\/\* is a pattern .*every Service .*366 days/],
   ] as const) {
@@ -30,7 +30,7 @@ t.test('lint says what is over and what is too broad, and is 1 for it', async t 
   }
 });
 
-t.test('what is wrong with a file is refused with its place', async t => {
+t.test('an invalid file is refused with line and column', async t => {
   const cwd = t.testdir({ 'w.yaml': `waivers:\n${waiver('service/no-redy-endpoints', far)}`, 'w.ts': '' });
   for (const command of ['lint', 'list']) {
     const { exit, stdout, stderr } = await withoutStack(t, ['waivers', command, '--no-config', 'w.yaml'], { cwd });
@@ -43,7 +43,7 @@ t.test('what is wrong with a file is refused with its place', async t => {
   }
 });
 
-t.test('without a file, those of the configuration count, and then those of the file that it names', async t => {
+t.test('without a file, the waivers of the configuration and of its waiversFile are used', async t => {
   const cwd = t.testdir({
     '.git': {},
     'kubefault.config.yaml': `waiversFile: accepted/w.yaml\nwaivers:\n${waiver('node/not-ready', '2998-01-31', 'on: Node a,')}`,
@@ -69,7 +69,7 @@ t.test('without a file, those of the configuration count, and then those of the 
   ]);
 });
 
-t.test('a wrong waiver in the configuration stops every command that reads it', async t => {
+t.test('an invalid waiver in the configuration stops every command that reads it', async t => {
   const cwd = t.testdir({ '.git': {}, 'kubefault.config.yaml': `waivers:\n${waiver('node/not-redy', far)}` });
   for (const args of [['list'], ['run', '--dry-run'], ['waivers', 'lint']]) {
     const { exit, stderr } = await withoutStack(t, args, { cwd });

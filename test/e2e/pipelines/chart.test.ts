@@ -29,11 +29,11 @@ async function suite(): Promise<void> {
     return Object.fromEntries(objects.map(object => [object.kind, object]));
   };
 
-  await t.test('helm has nothing to complain of', async t => {
+  await t.test('helm lint passes', async t => {
     t.match(await helm('lint', '--strict', chart), /0 chart\(s\) failed/);
   });
 
-  await t.test('with its defaults, it is the CronJob of the manifests', async t => {
+  await t.test('with default values, the chart renders the CronJob of the manifests', async t => {
     const { CronJob, ConfigMap, ClusterRole, ClusterRoleBinding, ServiceAccount, PersistentVolumeClaim } =
       await rendered(t.testdir({}));
     const plain = manifest('cron-job.yaml').spec;
@@ -63,7 +63,7 @@ async function suite(): Promise<void> {
     t.same(ClusterRoleBinding.subjects, [{ kind: 'ServiceAccount', name: 'gate-kubefault', namespace: 'ops' }]);
   });
 
-  await t.test('values arrive where they belong, and nowhere else', async t => {
+  await t.test('each value changes only its own fields', async t => {
     const hostile = '"} $(touch pwned) {{ .Release.Name }}\nkind: Secret';
     const values = {
       image: { repository: 'registry.example.org/kubefault', digest: `sha256:${'a'.repeat(64)}`, tag: 'ignored' },
@@ -95,7 +95,7 @@ async function suite(): Promise<void> {
     t.same(unrestricted(spec), []);
   });
 
-  await t.test('rights beyond those of the checks are added, and replace none', async t => {
+  await t.test('additional RBAC rules are added to the rules of the checks', async t => {
     const extra = { apiGroups: [''], resources: ['nodes/proxy'], verbs: ['get'] };
     const [plain, more] = [
       await rendered(t.testdir({})),
@@ -104,7 +104,7 @@ async function suite(): Promise<void> {
     t.same(more['ClusterRole'].rules, [...plain['ClusterRole'].rules, extra]);
   });
 
-  await t.test('values that would not do are refused before there is a release', async t => {
+  await t.test('invalid values are refused before a release is created', async t => {
     const wrong: readonly (readonly [object, RegExp])[] = [
       [{ nightsKept: 0 }, /nightsKept/],
       [{ schedule: 'at night' }, /schedule/],

@@ -28,19 +28,19 @@ function pod(
 
 const merged = (cwd: string): any => JSON.parse(readFileSync(join(cwd, 'a-job/fleet.json'), 'utf8'));
 
-t.test('two parts of a run, put together', async t => {
+t.test('two shards of a run are merged', async t => {
   const cwd = t.testdir({});
   const flags = [...brokenShop, '--profile', 'all'];
   const parts = [await pod(cwd, 1, flags), await pod(cwd, 2, flags)];
   t.ok(parts.some(({ exit }) => exit === 1));
   const { exit, stderr, stdout } = await pod(cwd, 0, flags);
   t.equal(exit, 1, stderr);
-  t.match(stdout, /Put together from 2 of 2 parts/);
+  t.match(stdout, /Merged from 2 of 2 parts/);
   t.equal(merged(cwd).exit, 1);
   t.match(readFileSync(join(cwd, 'a-job/junit.xml'), 'utf8'), /<testsuites/);
 });
 
-t.test('a part that is missing is named, and what is there does not pass without it', async t => {
+t.test('a missing shard is named, and the run does not pass', async t => {
   const cwd = t.testdir({});
   // A cluster on which nothing blocks, as far as anybody looked.
   const { exit: one } = await pod(cwd, 1, [...brokenShop, '--fail-on', 'never']);
@@ -52,7 +52,7 @@ t.test('a part that is missing is named, and what is there does not pass without
   t.equal(merged(cwd).exit, 3);
 });
 
-t.test('a part of another Job is not of this one', async t => {
+t.test('a shard of another Job is not merged', async t => {
   const cwd = t.testdir({});
   for (const index of [1, 2]) await pod(cwd, index, [...brokenShop, '--fail-on', 'never'], { JOB_UID: 'last-night' });
   const { exit, stderr } = await pod(cwd, 0, []);
@@ -61,7 +61,7 @@ t.test('a part of another Job is not of this one', async t => {
   t.notOk(existsSync(join(cwd, 'a-job/fleet.json')));
 });
 
-t.test('several clusters: each part takes its own, and one that is not judged by anybody is missing', async t => {
+t.test('each shard takes its own clusters, and a cluster without a report is missing', async t => {
   const gone = JSON.parse(unreachable);
   const contexts = ['here', 'there', 'nowhere'];
   const kubeconfig = { ...gone, contexts: contexts.map(name => ({ ...gone.contexts[0], name })) };
@@ -70,12 +70,12 @@ t.test('several clusters: each part takes its own, and one that is not judged by
   t.equal((await pod(cwd, 1, ['--no-config'], env)).exit, 3);
   const { exit, stdout } = await pod(cwd, 0, [], env);
   t.equal(exit, 3);
-  t.match(stdout, /no report of context there was given: nobody looked at it/);
+  t.match(stdout, /no report of context there was given: this cluster has no results/);
   t.match(stdout, /context here/);
   t.match(stdout, /context nowhere/, 'every second one, from the first on');
 });
 
-t.test('more Pods than parts are an error of the one who wrote it', async t => {
+t.test('more Pods than shards are a usage error', async t => {
   const { exit, stderr } = await pod(t.testdir({}), 3, brokenShop);
   t.equal(exit, 2);
   t.match(stderr, /3\/2/);

@@ -44,7 +44,7 @@ async function step(
 
 const variableOf = (input: string): string => `INPUT_${input.toUpperCase().replaceAll('-', '_')}`;
 
-t.test('a cluster that is blocked: the exit code, annotations, the summary and the reports', async t => {
+t.test('a blocked cluster gives the exit code, annotations, the summary and the reports', async t => {
   const cwd = t.testdir({});
   const { exit, stdout, stderr, outputs, summary } = await step(cwd, { snapshot: shop, profile: 'all' });
   t.equal(exit, 1, stderr);
@@ -89,14 +89,14 @@ t.test('verdicts follow the exit code', async t => {
   }
 });
 
-t.test('what is new since a baseline blocks, and what is not does not', async t => {
+t.test('with a baseline, only new findings block', async t => {
   const cwd = t.testdir({});
   await step(cwd, { snapshot: shop, reports: 'before' });
   const { exit, outputs } = await step(cwd, { snapshot: shop, baseline: 'before/report.json' });
   t.same([exit, outputs[1]], [0, 'verdict=pass']);
 });
 
-t.test('reports of an earlier step do not stand for a run that wrote none', async t => {
+t.test('reports of an earlier step are not used for a run that wrote no report', async t => {
   const cwd = t.testdir({});
   t.equal((await step(cwd, { snapshot: shop, 'fail-on': 'never' })).exit, 0);
   const { outputs, summary } = await step(cwd, { snapshot: 'not-there' });
@@ -105,7 +105,7 @@ t.test('reports of an earlier step do not stand for a run that wrote none', asyn
   t.notOk(existsSync(join(cwd, 'kubefault-reports/report.json')));
 });
 
-t.test('an end with 0 and no report is no pass', async t => {
+t.test('exit code 0 without a report does not pass', async t => {
   const { exit, outputs } = await step(t.testdir({}), { snapshot: shop }, { kubefault: 'exit 0' });
   t.same([exit, outputs], [4, ['exit=4', 'verdict=error']]);
 });
@@ -144,7 +144,7 @@ t.test('hostile inputs become neither commands, flags nor outputs', async t => {
   }
 });
 
-t.test('a folder for reports with spaces, a dash and a dollar is that folder', async t => {
+t.test('a report folder may contain spaces, a dash and a dollar sign', async t => {
   for (const reports of ['a b/$(c)', '-x', '--help']) {
     const cwd = t.testdir({});
     const { outputs } = await step(cwd, { snapshot: shop, reports });
@@ -155,7 +155,7 @@ t.test('a folder for reports with spaces, a dash and a dollar is that folder', a
   t.same([exit, outputs], [2, ['exit=2', 'verdict=error']]);
 });
 
-t.test('the version that is asked for is installed, and nothing else', async t => {
+t.test('exactly the requested version is installed', async t => {
   const npm = 'printf "%s\\n" "$@" > npm-args; test "$INPUT_VERSION" != 9.9.9';
   const { version } = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8'));
   for (const [asked, installed] of [
@@ -193,7 +193,7 @@ t.test('the version that is asked for is installed, and nothing else', async t =
   t.same([exit, outputs], [3, ['exit=3', 'verdict=error']], 'what cannot be installed has told nothing');
 });
 
-t.test('action.yml hands every input on as a variable, and every output from its step', t => {
+t.test('action.yml passes every input as an environment variable, and takes every output from its step', t => {
   const [only, ...others] = manifest.runs.steps;
   t.same(others, []);
   for (const name of Object.keys(manifest.inputs)) t.equal(only.env[variableOf(name)], `\${{ inputs.${name} }}`, name);
@@ -214,7 +214,7 @@ t.test('action.yml hands every input on as a variable, and every output from its
   t.end();
 });
 
-t.test('no script of a workflow takes in what others may write', async t => {
+t.test('no workflow script interpolates untrusted input', async t => {
   const example = parse(readFileSync(join(action, 'example.yaml'), 'utf8'));
   t.same(example.permissions, {}, 'a job names what it needs');
   const steps: readonly any[] = Object.values<any>(example.jobs).flatMap(job => job.steps);

@@ -17,7 +17,7 @@ function runJob(cwd: string, variables: Readonly<Record<string, string>>): Promi
   return runScript(['sh', '-e', '-c', job.script.join('\n')], { cwd, env });
 }
 
-t.test('a cluster that is blocked: the exit code, and the reports that GitLab reads', async t => {
+t.test('a blocked cluster gives the exit code, and the reports that GitLab reads', async t => {
   const cwd = t.testdir({});
   const { exit, stdout, stderr } = await runJob(cwd, { KUBEFAULT_SNAPSHOT: shop, KUBEFAULT_PROFILE: 'all' });
   t.equal(exit, 1, stderr);
@@ -30,7 +30,7 @@ t.test('a cluster that is blocked: the exit code, and the reports that GitLab re
   t.equal(JSON.parse(readFileSync(join(cwd, 'kubefault-reports/report.json'), 'utf8')).exit, 1);
 });
 
-t.test('the job ends as kubefault does, and no old report stands for a run that wrote none', async t => {
+t.test('the job has the exit code of kubefault, and an old report is never reused', async t => {
   const cwd = t.testdir({ kubeconfig: unreachable, 'kubefault-reports': { 'junit.xml': 'old', 'report.json': 'old' } });
   const cases: readonly [Readonly<Record<string, string>>, number][] = [
     [{ KUBEFAULT_SNAPSHOT: 'not-there' }, 2],
@@ -46,13 +46,13 @@ t.test('the job ends as kubefault does, and no old report stands for a run that 
   t.equal((await runJob(cwd, { KUBEFAULT_SNAPSHOT: shop, KUBEFAULT_FAIL_ON: 'never' })).exit, 0);
 });
 
-t.test('only what could not be told is tried again, and nothing that blocks is let through', t => {
+t.test('only exit code 3 is retried, and a blocking run always fails the job', t => {
   t.same(job.retry, { max: 1, exit_codes: [3] });
   t.equal(job.allow_failure, false);
   t.end();
 });
 
-t.test('artifacts are kept of a job that fails, and lie below the folder of the project', t => {
+t.test('artifacts of a failed job are kept, and are inside the project folder', t => {
   t.equal(job.artifacts.when, 'always');
   const paths: readonly string[] = [...job.artifacts.paths, ...Object.values<string>(job.artifacts.reports)];
   for (const path of paths) t.match(path, /^kubefault-reports\//);
@@ -60,7 +60,7 @@ t.test('artifacts are kept of a job that fails, and lie below the folder of the 
   t.end();
 });
 
-t.test('the example extends the template, and gates what comes after', t => {
+t.test('the example extends the template, and gates the later stages', t => {
   const { include, staging, production } = read('example.gitlab-ci.yml');
   for (const { local } of include) t.ok(existsSync(join(packageRoot, local)), local);
   t.equal(staging.extends, '.kubefault');
@@ -68,7 +68,7 @@ t.test('the example extends the template, and gates what comes after', t => {
   t.end();
 });
 
-t.test('each variable called KUBEFAULT_ is a flag of run, and means what it says', async t => {
+t.test('each KUBEFAULT_ environment variable matches a flag of run', async t => {
   const { stdout } = await runKubefault(['run', '--help']);
   const known = [...stdout.matchAll(/--([a-z][a-z-]+)/g)].map(
     ([, flag = '']) => `KUBEFAULT_${flag.toUpperCase().replaceAll('-', '_')}`,

@@ -28,13 +28,13 @@ const jobs: readonly any[] = [cronJob.spec.jobTemplate, ...of('Job')];
 const [task] = of('Task');
 const podOf = (job: any): any => job.spec.template.spec;
 
-t.test('every manifest says what it is', t => {
+t.test('every manifest has apiVersion, kind and name', t => {
   t.ok(all.length >= 14);
   for (const { file, object } of all) t.match(object, { apiVersion: String, kind: String }, file);
   t.end();
 });
 
-t.test('no Pod may more than the standard "restricted" allows', t => {
+t.test('every Pod meets the Pod Security Standard "restricted"', t => {
   t.equal(jobs.length, 3);
   const pods = [
     ...jobs.map(podOf),
@@ -61,7 +61,7 @@ t.test('no Pod may more than the standard "restricted" allows', t => {
   t.end();
 });
 
-t.test('no Job asks again by itself, runs for ever, or beside itself', t => {
+t.test('no Job retries by itself, runs without a deadline, or runs concurrently', t => {
   for (const job of jobs) {
     t.ok(job.spec.backoffLimit === 0 || job.spec.backoffLimitPerIndex === 0);
     t.ok(job.spec.activeDeadlineSeconds > 600, 'above --settle');
@@ -71,7 +71,7 @@ t.test('no Job asks again by itself, runs for ever, or beside itself', t => {
   t.end();
 });
 
-t.test('the image is that of this version', t => {
+t.test('the image has the version of the package', t => {
   const images = [
     ...jobs.flatMap(job => podOf(job).containers.map(({ image }: any) => image)),
     task.spec.params.find(({ name }: any) => name === 'image').default,
@@ -87,7 +87,7 @@ t.test('the image is that of this version', t => {
   t.end();
 });
 
-t.test('what is granted is what `kubefault rbac` prints, to the account that runs', async t => {
+t.test('the ServiceAccount of the run gets the role that `kubefault rbac` prints', async t => {
   const { stdout } = await runKubefault(['rbac', '--no-config', '--profile', 'all', '--record']);
   const printed = parse(stdout);
   const [role] = of('ClusterRole');
@@ -122,7 +122,7 @@ t.test('the flags of each Pod are flags of run, and its configuration is valid',
   }
 });
 
-t.test('what a kustomization names is there, and everything lies in its namespace', t => {
+t.test('each file of a kustomization exists, and all objects are in its namespace', t => {
   for (const { file, object } of all.filter(({ object }) => object.kind === 'Kustomization')) {
     const names = [...object.resources, ...object.configMapGenerator.flatMap(({ files }: any) => files)];
     // People run this script, not the cluster.
@@ -142,7 +142,7 @@ t.test('what a kustomization names is there, and everything lies in its namespac
   t.end();
 });
 
-t.test('Argo CD judges after a sync, and keeps the Job of the last one', t => {
+t.test('Argo CD runs the checks after a sync, and keeps the last Job', t => {
   const hook = of('Job').find(({ metadata }) => metadata.name === 'kubefault-post-sync');
   t.same(hook.metadata.annotations, {
     'argocd.argoproj.io/hook': 'PostSync',
@@ -153,7 +153,7 @@ t.test('Argo CD judges after a sync, and keeps the Job of the last one', t => {
   t.end();
 });
 
-t.test('a fleet: the last word has an index of its own, and every part the same contexts', t => {
+t.test('in a fleet, the merge step has its own index, and every shard has the same contexts', t => {
   const fleet = of('Job').find(({ metadata }) => metadata.name === 'kubefault-fleet');
   const [{ env }] = podOf(fleet).containers;
   const value = (name: string): string => env.find((one: any) => one.name === name).value;
@@ -165,7 +165,7 @@ t.test('a fleet: the last word has an index of its own, and every part the same 
 });
 
 /** Nobody here serves tekton.dev: what its documents say is held to by hand. */
-t.test('Tekton: what the script takes comes as variables, and each result is written', t => {
+t.test('the Tekton script gets its params as environment variables, and writes each result', t => {
   const { params, workspaces, results, steps } = task.spec;
   t.equal(task.apiVersion, 'tekton.dev/v1');
   t.equal(steps.length, 1);
@@ -187,7 +187,7 @@ t.test('Tekton: what the script takes comes as variables, and each result is wri
   t.end();
 });
 
-t.test('kustomize builds both', async t => {
+t.test('kustomize builds both kustomizations', async t => {
   const { runScript } = await import('./run-script.ts');
   const cwd = t.testdir({});
   for (const folder of ['kubernetes', 'kubernetes/fleet']) {

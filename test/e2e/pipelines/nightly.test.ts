@@ -40,7 +40,7 @@ for flag; do case $flag in json=*) printf %s '${report}' > "\${flag#json=}" ;; e
 echo "$*" >> asked
 exit ${code}`;
 
-t.test('two nights: the second says what is new, and each ends as its run did', async t => {
+t.test('the second nightly run reports new findings, and each run keeps its exit code', async t => {
   const cwd = t.testdir({});
   const first = await night(cwd, [...brokenShop, '--profile', 'all']);
   t.equal(first.exit, 1, first.stderr);
@@ -77,7 +77,7 @@ t.test('two nights: the second says what is new, and each ends as its run did', 
   t.notOk(ids(one).includes('control-plane/leader-flapping'));
   t.ok(ids(two).includes('control-plane/leader-flapping'), 'the second night compares with the recording of the first');
 
-  t.test('what a night keeps can be judged again', async t => {
+  t.test('the recording of a nightly run can be examined again', async t => {
     const again = await night(t.testdir({}), [
       '--snapshot',
       join(cwd, 'reports', two, 'recording.tar.gz'),
@@ -89,7 +89,7 @@ t.test('two nights: the second says what is new, and each ends as its run did', 
   });
 });
 
-t.test('a night that could not be written leaves the last one as it was, and is compared with by nobody', async t => {
+t.test('an unfinished run is never the baseline', async t => {
   for (const code of [2, 4, 130, 137, 143]) {
     const cwd = t.testdir({ reports: { '2026-01-01T01-17-00Z': { 'report.json': 'last night' } } });
     const { exit, stderr } = await night(cwd, [], { commands: { kubefault: ends(code) } });
@@ -107,7 +107,7 @@ t.test('a night that could not be written leaves the last one as it was, and is 
   }
 });
 
-t.test('a run that cannot be compared, or told, still ends as it did', async t => {
+t.test('a run keeps its exit code if the comparison or the notification fails', async t => {
   for (const code of [0, 1, 3]) {
     const cwd = t.testdir({ reports: { '2026-01-01T01-17-00Z': { 'report.json': 'no report' } } });
     const kubefault = `[ "$1" = run ] || exit 2; ${ends(code)}`;
@@ -118,14 +118,14 @@ t.test('a run that cannot be compared, or told, still ends as it did', async t =
   }
 });
 
-t.test('a pass without a report is none', async t => {
+t.test('exit code 0 without a report does not pass', async t => {
   const cwd = t.testdir({});
   const { exit } = await night(cwd, [], { commands: { kubefault: 'exit 0' } });
   t.equal(exit, 4);
   t.match(nights(cwd), [/Z\.unfinished$/]);
 });
 
-t.test('a pass that cannot be kept is no pass', async t => {
+t.test('a run whose results cannot be stored does not pass', async t => {
   const cwd = t.testdir({});
   // Something of the name of the night is in the way.
   const blocking =
@@ -134,7 +134,7 @@ t.test('a pass that cannot be kept is no pass', async t => {
   t.equal((await night(t.testdir({}), [], { commands: { kubefault: `${blocking}exit 1` } })).exit, 1);
 });
 
-t.test('a signal reaches the run, which writes what it knows', async t => {
+t.test('a signal reaches the run, which writes a partial report', async t => {
   const cwd = t.testdir({});
   const kubefault = 'trap "echo told > told; exit 143" TERM; echo started; while :; do sleep 0.1; done';
   const { exit } = await night(cwd, [], {
@@ -146,7 +146,7 @@ t.test('a signal reaches the run, which writes what it knows', async t => {
   t.match(nights(cwd), [/Z\.unfinished$/]);
 });
 
-t.test('so many nights are kept, and never fewer than one', async t => {
+t.test('the configured number of runs is kept, and at least one', async t => {
   const old = Object.fromEntries(
     ['01', '02', '03', '04'].map(day => [`2026-01-${day}T01-17-00Z`, { 'report.json': '{}' }]),
   );
@@ -167,7 +167,7 @@ t.test('so many nights are kept, and never fewer than one', async t => {
   }
 });
 
-t.test('nights that failed do not fill the volume', async t => {
+t.test('failed runs do not fill the volume', async t => {
   const old = Object.fromEntries(['01', '02', '03', '04'].map(day => [`2026-01-${day}T01-17-00Z.unfinished`, {}]));
   const cwd = t.testdir({ reports: { '2026-01-01T00-00-00Z': { 'report.json': '{}' }, ...old } });
   await night(cwd, [], { commands: { kubefault: ends(2) } });
@@ -176,7 +176,7 @@ t.test('nights that failed do not fill the volume', async t => {
   t.equal(left[0], '2026-01-01T00-00-00Z', 'what it is compared with stays');
 });
 
-t.test('without a folder to write to, the cluster is not asked', async t => {
+t.test('without a writable folder, the cluster gets no request', async t => {
   const cwd = t.testdir({});
   const { exit, stderr } = await night(cwd, [], {
     env: { REPORTS_FOLDER: join(cwd, 'not there') },

@@ -46,7 +46,7 @@ const onShop = `
 for flag; do shift; [ "$flag" = --in-cluster ] || set -- "$@" "$flag"; done
 exec "${process.execPath}" "${join(packageRoot, 'dist/src/cli/main.js')}" "$@" ${brokenShop.map(arg => `"${arg}"`).join(' ')}`;
 
-t.test('results and reports of a cluster that is blocked', async t => {
+t.test('a blocked cluster gives the results and the reports', async t => {
   const cwd = t.testdir({ reports: { 'report.json': 'old' } });
   const { exit, stderr, stdout, result } = await step(cwd, { profile: 'all' }, { kubefault: onShop });
   t.equal(exit, 1, stderr);
@@ -59,12 +59,12 @@ t.test('results and reports of a cluster that is blocked', async t => {
 /** In place of kubefault: writes some report. */
 const writing = 'for flag; do case $flag in json=*) echo "{}" > "${flag#json=}" ;; esac; done; ';
 
-t.test('a pass without a report is none', async t => {
+t.test('exit code 0 without a report does not pass', async t => {
   const { exit, result } = await step(t.testdir({}), {}, { kubefault: 'exit 0' });
   t.same([exit, result('exit'), result('verdict')], [4, '4', 'error']);
 });
 
-t.test('what it ends with is its result', async t => {
+t.test('the result follows the exit code', async t => {
   for (const [code, verdict] of [
     [0, 'pass'],
     [1, 'blocked'],
@@ -78,7 +78,7 @@ t.test('what it ends with is its result', async t => {
   }
 });
 
-t.test('the kubeconfig of the workspace is the one that is asked', async t => {
+t.test('the kubeconfig of the workspace is used', async t => {
   const cwd = t.testdir({ given: { kubeconfig: unreachable }, reports: { 'report.json': 'old' } });
   const { exit, stderr, result } = await step(cwd, {}, { kubeconfig: join(cwd, 'given') });
   t.equal(exit, 3, stderr);

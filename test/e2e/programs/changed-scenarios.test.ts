@@ -15,7 +15,7 @@ const all = [
   scenario('ours', 'acme:storage/d'),
 ];
 
-t.test('those whose steps, manifests or checks changed since a commit', async t => {
+t.test('--changed selects scenarios whose steps, manifests or checks changed since a commit', async t => {
   const folder = t.testdir({});
   const git = (...args: string[]): unknown =>
     execFileSync('git', ['-c', 'user.name=t', '-c', 'user.email=t@example.org', '-C', folder, ...args], {

@@ -14,7 +14,7 @@ const candidates = async (...words: string[]): Promise<readonly string[]> => {
   return stdout.split('\n').filter(Boolean);
 };
 
-t.test('what may stand there is offered, and nothing else', async t => {
+t.test('only valid words are offered', async t => {
   const rows: readonly (readonly [words: string[], has: string[], not: string[]])[] = [
     [[''], ['run', 'report', 'completion'], ['__complete', '--debug']],
     [['re'], ['report'], ['run']],
@@ -52,7 +52,7 @@ writeFileSync(
 );
 chmodSync(join(bin, 'kubefault'), 0o755);
 
-t.test('bash completes with the script, and words with a colon', async t => {
+t.test('bash completes with the script, including words with a colon', async t => {
   const { stdout: script } = await withoutStack(t, ['completion', 'bash']);
   const ask = (line: string, word: string): string => {
     const { stdout, stderr } = spawnSync(
@@ -90,7 +90,7 @@ function say(t: Test, shell: string, args: readonly string[]): string | undefine
   return `${stdout}${stderr}`;
 }
 
-t.test('zsh completes the first time already, with the script in its fpath', async t => {
+t.test('zsh completes at the first attempt, with the script in its fpath', async t => {
   writeFileSync(join(cwd, 'fpath/_kubefault'), (await withoutStack(t, ['completion', 'zsh'])).stdout);
   const session = `
     zmodload zsh/zpty
@@ -102,7 +102,7 @@ t.test('zsh completes the first time already, with the script in its fpath', asy
   if (said !== undefined) t.match(said, /completed/);
 });
 
-t.test('fish completes files where there is nothing else', async t => {
+t.test('fish completes file names if there is no other candidate', async t => {
   writeFileSync(join(cwd, 'run.json'), '');
   const script = (await withoutStack(t, ['completion', 'fish'])).stdout;
   const ask = (line: string): string | undefined => say(t, 'fish', ['-c', `${script}\ncomplete -C '${line}'`]);
@@ -110,7 +110,7 @@ t.test('fish completes files where there is nothing else', async t => {
   if (files !== undefined) t.same([files, words], ['run.json\n', 'waivers\n']);
 });
 
-t.test('every script is one that its shell can read, where there is that shell', async t => {
+t.test('every script has valid syntax for its shell, if that shell is installed', async t => {
   for (const shell of ['bash', 'zsh', 'fish']) {
     const { exit, stdout } = await withoutStack(t, ['completion', shell]);
     t.equal(exit, 0);
@@ -123,7 +123,7 @@ t.test('every script is one that its shell can read, where there is that shell',
   t.equal((await withoutStack(t, ['completion', 'tcsh'])).exit, 2);
 });
 
-t.test('kubectl gets what Cobra would say', async t => {
+t.test('kubectl gets completions in the format of Cobra', async t => {
   const { stdout, status } = spawnSync(
     process.execPath,
     [join(packageRoot, 'dist/src/cli/kubectl-complete.js'), 'run', '--prof'],

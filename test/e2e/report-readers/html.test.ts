@@ -97,7 +97,7 @@ if (chromium) {
     };
     for (const path of ['/every-verdict', '/two-clusters', '/nothing'])
       for (const colorScheme of ['light', 'dark'] as const)
-        t.test(`axe has nothing to say of ${path}, ${colorScheme}, unfolded`, async t => {
+        t.test(`axe finds no violation in ${path}, ${colorScheme}, unfolded`, async t => {
           const wrong = await visit(
             path,
             async page => {
@@ -108,7 +108,7 @@ if (chromium) {
           );
           t.same(wrong, [], 'and the page asks for nothing and breaks nowhere');
         });
-    t.test('axe has nothing to say of a narrow page, which does not scroll sideways', async t => {
+    t.test('axe finds no violation in a narrow page, which does not scroll sideways', async t => {
       await visit(
         '/every-verdict',
         async page => {
@@ -119,7 +119,7 @@ if (chromium) {
         { viewport: { width: 400, height: 800 } },
       );
     });
-    t.test('and axe would say it', async t => {
+    t.test('axe detects a planted violation', async t => {
       await visit('/every-verdict', async page => {
         await page.evaluate(
           'document.documentElement.removeAttribute("lang"); document.querySelector("[name=search]").closest("label").replaceWith(document.querySelector("[name=search]"))',
@@ -157,7 +157,7 @@ if (chromium) {
       );
     });
 
-  t.test('the filter works by keyboard, and says what it shows', async t => {
+  t.test('the filter works by keyboard, and announces what it shows', async t => {
     const wrong = await visit('/every-verdict', async page => {
       const tabTo = async (selector: string): Promise<void> => {
         for (let i = 0; i < 300; i++) {
@@ -215,7 +215,7 @@ if (chromium) {
     t.same(wrong, []);
   });
 
-  t.test('paper shows what is folded and filtered, and no controls', async t => {
+  t.test('a printout shows folded and filtered content, and no controls', async t => {
     await visit('/every-verdict', async page => {
       const all = Number(await page.evaluate('document.querySelectorAll("tbody[data-kind], .findings > li").length'));
       const rows = shown('tbody[data-kind], .findings > li');
@@ -257,7 +257,7 @@ if (chromium) {
     t.same(wrong, []);
   });
 
-  t.test('nobody was asked for anything but the pages', t => {
+  t.test('the browser requested nothing but the pages', t => {
     const asked = new Set(requests.map(({ url }) => url));
     t.same(
       [...asked].filter(url => !pages[url?.replace('?strict', '') ?? '']),

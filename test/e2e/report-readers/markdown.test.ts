@@ -6,7 +6,7 @@ import { consumer, needs } from '../needs.ts';
 
 const print = (events: readonly RunEvent[] = everyVerdict): Promise<string> =>
   text(markdown(stream(events), { color: false }));
-t.test('CommonMark takes no string of the cluster for more than text', async t => {
+t.test('CommonMark renders every string from the cluster as plain text', async t => {
   const commonmark = consumer<any>('commonmark');
   if (!commonmark) return needs(t, 'npm run consumers');
   // Of equal causes, the summary names only the first.

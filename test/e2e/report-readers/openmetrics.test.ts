@@ -25,7 +25,7 @@ print(json.dumps([[f.name, f.type, [[s.name, s.labels, s.value, s.timestamp] for
 `;
 
 for (const [name, events] of Object.entries(corpus))
-  t.test(`${name}: a strict parser of OpenMetrics reads it`, async t => {
+  t.test(`${name}: a strict OpenMetrics parser accepts the report`, async t => {
     const { status, stdout, stderr } = spawnSync('python3', ['-c', reader], {
       input: await print(events),
       encoding: 'utf8',
@@ -41,7 +41,7 @@ for (const [name, events] of Object.entries(corpus))
     }
   });
 
-t.test('promtool, where there is one, takes it for the text format', async t => {
+t.test('promtool accepts the report, if promtool is installed', async t => {
   const { error, status, stderr, stdout } = spawnSync('promtool', ['check', 'metrics'], {
     input: await print(),
     encoding: 'utf8',

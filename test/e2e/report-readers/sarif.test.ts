@@ -17,7 +17,7 @@ const log = { github: await print('github'), full: await print('full') };
 const results = (of: any): any[] => of.runs.flatMap((run: any) => run.results);
 const corpus = { everyVerdict, onlyNew, nothing, two: [...everyVerdict, ...everyVerdict] };
 
-t.test('the schema of OASIS and the rules of the SARIF multitool are kept', async t => {
+t.test('the report meets the OASIS schema and the rules of the SARIF multitool', async t => {
   const schema = join(multitool, 'sarif-2.1.0.json');
   if (!existsSync(schema)) return needs(t, 'npm run consumers');
   const validate = new Ajv2020({ strict: false, validateFormats: false, allErrors: true }).compile(

@@ -8,7 +8,7 @@ import { needs } from '../needs.ts';
 
 const print = (reporter: Reporter, events: readonly RunEvent[]): Promise<string> =>
   text(reporter(stream(events), { color: false }));
-t.test("Perl's prove takes TAP 13", async t => {
+t.test("Perl's prove accepts TAP 13", async t => {
   if (spawnSync('prove', ['--version']).error) return needs(t, 'prove (Debian: perl)');
   const cwd = t.testdir({
     'red.tap': await print(tap13, everyVerdict),

@@ -73,7 +73,7 @@ t.test('an archive that is cut off in a file is refused', async t => {
 t.test('other files, damaged archives and archive bombs are refused', async t => {
   const directory = t.testdir({ text: 'not an archive', empty: '', list: '{"kind":"List","items":[]}'.repeat(100) });
   for (const name of ['text', 'empty', 'list'])
-    await t.rejects(read(join(directory, name)), { code: 'ERR_SNAPSHOT', message: /damaged, or no \.tar\.gz/ });
+    await t.rejects(read(join(directory, name)), { code: 'ERR_SNAPSHOT', message: /damaged, or is not a \.tar\.gz/ });
   await t.rejects(read(join(directory, 'missing')), { code: 'ERR_SNAPSHOT', message: /no such file/ });
   const path = await write(t, { 'a.json': 'y'.repeat(2_000) });
   const bytes = readFileSync(path);

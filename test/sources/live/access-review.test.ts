@@ -31,7 +31,7 @@ async function open(t: Test, server: string, now?: () => number): Promise<Access
   return review;
 }
 
-t.test('the review asks for the exact permission, with the subresource apart', async t => {
+t.test('the review asks for the exact permission, with a separate subresource', async t => {
   const specs: unknown[] = [];
   const review = await reviewing(t, (request, response) => {
     let text = '';
@@ -90,7 +90,7 @@ t.test('the reason contains the reason and the error of the server', async t => 
 t.test('a refused, missing or broken review gives the outcome unknown', async t => {
   const answers: readonly (readonly [Handler, RegExp])[] = [
     [() => 403, /refused \(403\)/],
-    [() => 404, /does not serve it \(404\)/],
+    [() => 404, /does not serve this resource \(404\)/],
     [() => 500, /answered 500/],
     [() => 429, /overloaded/],
     [(_, response) => response.writeHead(201).end('<html>'), /expected JSON/],

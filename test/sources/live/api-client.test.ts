@@ -336,7 +336,7 @@ t.test('a redirect is not followed, so that no other server gets the credentials
   t.equal(elsewhere.requests.length, 0);
 });
 
-t.test('an answer that is cut off is a failure, even if its text is JSON', async t => {
+t.test('a truncated answer is a failure, even if its text is valid JSON', async t => {
   const cuts: Readonly<Record<string, Handler>> = {
     'shorter than its Content-Length': (_, response) => {
       response.writeHead(200, { 'content-length': 100 });
@@ -416,12 +416,12 @@ t.test('an endless answer is too large, and its connection is closed at the limi
   t.equal(requests.length, 1, 'the request is not repeated');
 });
 
-t.test('a request without an answer ends with a timeout', async t => {
+t.test('a request without an answer times out', async t => {
   const { client, requests } = await scripted(t, () => undefined, { timeout: 20 });
   t.same(await failing(client.getJson('/')), {
     reason: 'timeout',
     status: undefined,
-    message: 'no whole answer within 0.02 s',
+    message: 'timed out after 0.02 s',
   });
   t.equal(requests.length, 2, 'the request is repeated once');
 });
@@ -430,7 +430,7 @@ t.test('if the server hangs, waiting requests are not sent', async t => {
   const { client, requests } = await scripted(t, ({ url }) => (url === '/fine' ? {} : undefined), { timeout: 2_000 });
   const all = await Promise.all(Array.from({ length: 100 }, () => failing(client.getJson('/'))));
   t.ok(requests.length <= 8 + 3, `${requests.length} requests: two rounds of four, and what was under way by then`);
-  t.match(all[99], { reason: 'timeout', message: 'the server did not answer the requests before this one' });
+  t.match(all[99], { reason: 'timeout', message: 'the server did not answer earlier requests' });
   t.same((await client.getJson('/fine')).json, {}, 'new requests are sent again');
 });
 
@@ -449,7 +449,7 @@ t.test('if one kubelet hangs, only requests to this kubelet are stopped', async 
   const fine = Array.from({ length: 20 }, () => ask('fine'));
   t.match((await Promise.all(lost))[19], {
     reason: 'timeout',
-    message: 'the kubelet of Node lost did not answer the requests before this one',
+    message: 'the kubelet of Node lost did not answer earlier requests',
   });
   t.equal((await Promise.all(fine)).length, 20);
   t.ok(requests.filter(({ url }) => url === '/lost').length <= 4, 'only the parallel requests were sent');
@@ -459,7 +459,10 @@ t.test('if all kubelets hang, requests to the server are still sent', async t =>
   const { client, requests } = await scripted(t, ({ url }) => (url === '/readyz' ? {} : undefined), { timeout: 2_000 });
   const lost = Array.from({ length: 50 }, (_, i) => failing(client.getText('/log', { node: `node-${i}` })));
   const ready = client.getText('/readyz', {});
-  t.match((await Promise.all(lost))[49], { reason: 'timeout', message: /^the kubelets did not answer the requests/ });
+  t.match((await Promise.all(lost))[49], {
+    reason: 'timeout',
+    message: /^the kubelets did not answer earlier requests/,
+  });
   t.equal((await ready).status, 200);
   t.ok(requests.length <= 8 + 3 + 1, `${requests.length} requests`);
 });
@@ -653,7 +656,7 @@ t.test('an unsupported proxy is refused without its password in the message', as
   t.same(await failing(client.getJson('/version')), {
     reason: 'unreachable',
     status: undefined,
-    message: 'expected a proxy of http, https or socks5, found one of ftp:',
+    message: 'expected an http, https or socks5 proxy, found ftp:',
   });
 });
 

@@ -98,10 +98,16 @@ t.test('a user and password in a URL are neither used nor shown', async t => {
   const file = write(t, kubeconfig({ cluster: { 'proxy-url': proxy } }));
   t.equal(loadConnection({ kubeconfig: file }).proxy, proxy, 'a proxy may need them');
   for (const [cluster, says] of [
-    [{ server: 'ftp://bob:planted@127.0.0.1:6443' }, /server "<redacted>@127\.0\.0\.1:6443" of cluster lab is no URL/],
-    [{ server: 'https//bob:pl@nted:planted@127.0.0.1' }, /server "<redacted>@127\.0\.0\.1" of cluster lab is no URL/],
-    [{ 'proxy-url': 'bob:planted@127.0.0.1:3128' }, /proxy-url of cluster lab is no URL of http, https or socks5/],
-    [{ 'proxy-url': 'http://bob:planted@127 .0.0.1' }, /proxy-url of cluster lab is no URL of http, https or socks5/],
+    [
+      { server: 'ftp://bob:planted@127.0.0.1:6443' },
+      /server "<redacted>@127\.0\.0\.1:6443" of cluster lab is not a valid URL/,
+    ],
+    [
+      { server: 'https//bob:pl@nted:planted@127.0.0.1' },
+      /server "<redacted>@127\.0\.0\.1" of cluster lab is not a valid URL/,
+    ],
+    [{ 'proxy-url': 'bob:planted@127.0.0.1:3128' }, /proxy-url of cluster lab is not an http, https or socks5 URL/],
+    [{ 'proxy-url': 'http://bob:planted@127 .0.0.1' }, /proxy-url of cluster lab is not an http, https or socks5 URL/],
   ] as const) {
     const { code, message } = await refusal(() => loadConnection({ kubeconfig: write(t, kubeconfig({ cluster })) }));
     t.equal(code, 'ERR_KUBECONFIG');
@@ -162,7 +168,7 @@ t.test('a broken kubeconfig is an error with the name of the file', async t => {
     ['clusters: [', /Flow sequence|expected/i],
     ['', /expected a kubeconfig/],
     ['# all is gone', /expected a kubeconfig/],
-    ['clusters: {}', /clusters is no list/],
+    ['clusters: {}', /clusters is not a list/],
     ['users: [{ user: {} }]', /users\[0\]\.name is missing/],
     ['users: [{ name: bob }, { name: bob }]', /users has bob twice/],
     ['just text', /expected a kubeconfig/],
@@ -170,17 +176,17 @@ t.test('a broken kubeconfig is an error with the name of the file', async t => {
     [kubeconfig({ more: { clusters: [{ name: 'lab' }] } }), /cluster lab has no server/],
     [
       kubeconfig({ more: { clusters: [{ name: 'other', cluster: { server } }] } }),
-      /context here names a cluster that it does not have/,
+      /context here references a cluster that is not defined/,
     ],
-    [kubeconfig({ more: { clusters: [] } }), /context here names a cluster that it does not have/],
-    [kubeconfig({ more: { users: [] } }), /context here names a user that it does not have/],
-    [kubeconfig({ more: { 'current-context': '' } }), /no current-context, and no --context/],
-    [kubeconfig({ more: { 'current-context': undefined } }), /no current-context/],
+    [kubeconfig({ more: { clusters: [] } }), /context here references a cluster that is not defined/],
+    [kubeconfig({ more: { users: [] } }), /context here references a user that is not defined/],
+    [kubeconfig({ more: { 'current-context': '' } }), /current-context is not set, and no --context/],
+    [kubeconfig({ more: { 'current-context': undefined } }), /current-context is not set/],
     [kubeconfig({ more: { 'current-context': 'gone' } }), /no context "gone"; it has here/],
     [kubeconfig({ more: { contexts: [] } }), /no context "here"; it has none/],
-    [kubeconfig({ cluster: { server: 6443 } }), /server of cluster lab is no text/],
-    [kubeconfig({ cluster: { server: 'localhost/api' } }), /server "localhost\/api" of cluster lab is no URL/],
-    [kubeconfig({ cluster: { server: 'ftp://127.0.0.1' } }), /is no URL/],
+    [kubeconfig({ cluster: { server: 6443 } }), /server of cluster lab is not a string/],
+    [kubeconfig({ cluster: { server: 'localhost/api' } }), /server "localhost\/api" of cluster lab is not a valid URL/],
+    [kubeconfig({ cluster: { server: 'ftp://127.0.0.1' } }), /is not a valid URL/],
   ];
   for (const [text, says] of cases) {
     const file = join(path, 'config');
@@ -205,10 +211,10 @@ t.test('the error for an unknown context lists the known contexts', async t => {
   const file = write(t, kubeconfig({ more: { contexts } }));
   const { code, message } = await refusal(() => loadConnection({ kubeconfig: file, context: 'prod' }));
   t.equal(code, 'ERR_KUBECONFIG');
-  t.match(message, /there is no context "prod"; it has dev, staging/);
+  t.match(message, /there is no context "prod"; available contexts: dev, staging/);
 });
 
-t.test('all members of an impersonation become headers', async t => {
+t.test('all impersonation fields become headers', async t => {
   const as = {
     as: 'bob',
     'as-uid': '7',
@@ -227,7 +233,7 @@ t.test('all members of an impersonation become headers', async t => {
   t.same((await authorize(t, { cluster, user: { token: 'planted', ...as } })).headers, expected);
   t.match(await refusal(() => authorize(t, { user: { token: 'planted', 'as-groups': ['ops'] } })), {
     code: 'ERR_CREDENTIALS',
-    message: /it has as-uid, as-groups or as-user-extra, and no "as"/,
+    message: /as-uid, as-groups or as-user-extra is set without "as"/,
   });
 });
 
@@ -241,7 +247,7 @@ t.test('a user without credentials is an error', async t => {
   ]) {
     const { code, message, exit } = await refusal(() => authorize(t, { user }));
     t.same([code, exit], ['ERR_CREDENTIALS', 2], JSON.stringify(user));
-    t.match(message, /user alice of context here: it has no token, no client certificate/);
+    t.match(message, /user alice of context here: no token, client certificate or credential plugin/);
   }
 });
 
@@ -253,7 +259,7 @@ t.test('a login by OIDC gives its token until the token expires', async t => {
   };
   const { headers } = await authorize(t, { user: oidc(Date.now() + 60_000) });
   t.match(headers, { Authorization: /^Bearer [\w-]+\.[\w-]+\.[\w-]+$/ });
-  const expired = { code: 'ERR_CREDENTIALS', message: /its OIDC token has expired/, hint: /kubectl .*auth whoami/ };
+  const expired = { code: 'ERR_CREDENTIALS', message: /the OIDC token has expired/, hint: /kubectl .*auth whoami/ };
   t.match(await refusal(() => authorize(t, { user: oidc(Date.now() - 60_000) })), expired);
   const empty = { 'auth-provider': { name: 'oidc', config: {} } };
   t.match(await refusal(() => authorize(t, { user: empty })), expired);
@@ -266,7 +272,7 @@ t.test('a token file is found beside the kubeconfig, and read again for new cred
   writeFileSync(join(path, 'sub/token'), 'second\n');
   t.same((await connection.authorize()).headers, { Authorization: 'Bearer second' });
   writeFileSync(join(path, 'sub/token'), '\n');
-  t.match(await refusal(connection.authorize), { code: 'ERR_CREDENTIALS', message: /it has no token/ });
+  t.match(await refusal(connection.authorize), { code: 'ERR_CREDENTIALS', message: /no token, client certificate/ });
   rmSync(join(path, 'sub/token'));
   t.match(await refusal(connection.authorize), { code: 'ERR_CREDENTIALS', message: /no such file/ });
 });
@@ -380,7 +386,10 @@ t.test('the error of a plugin does not contain its output', async t => {
       const { code, message, hint } = await refusal(loadConnection({ kubeconfig: file }).authorize);
       t.equal(code, 'ERR_CREDENTIALS', script);
       t.notMatch(message + hint, /planted/, script);
-      t.match(message, /user alice of context here: (its plugin .* failed; run it yourself|it has no token)/);
+      t.match(
+        message,
+        /user alice of context here: (the credential plugin .* failed; run it yourself|no token, client certificate)/,
+      );
     }
   }
 });
@@ -389,7 +398,8 @@ t.test('the error for a missing plugin contains the installHint', async t => {
   const user = { exec: { command: '/nowhere/plugin', installHint: 'Install it from\n  https://acme.example' } };
   t.match(await refusal(() => authorize(t, { user })), {
     code: 'ERR_CREDENTIALS',
-    message: /its plugin \/nowhere\/plugin failed: it is not installed\. Install it from https:\/\/acme\.example/,
+    message:
+      /the credential plugin \/nowhere\/plugin failed: it is not installed\. Install it from https:\/\/acme\.example/,
   });
 });
 
@@ -456,7 +466,7 @@ t.test('a plugin does not run if the user has other credentials', async t => {
   t.ok(existsSync(`${exec.command}.was-run`));
 });
 
-t.test('the end of a run ends its plugin', async t => {
+t.test('the credential plugin is terminated when the run ends', async t => {
   const user = plugin(t, 'echo $$ > "$0.pid"; exec sleep 1000');
   const controller = new AbortController();
   const authorized = load({ kubeconfig: beside(user, { user }) }).authorize(controller.signal);
@@ -530,12 +540,12 @@ t.test('the files of KUBECONFIG are merged by the rules of kubectl', async t => 
     t.match(await refusal(() => loadConnection({})), { code: 'ERR_KUBECONFIG', message: says });
   }
   use('gone', 'gone-too');
-  t.match(await refusal(() => loadConnection({})), { code: 'ERR_KUBECONFIG', message: /gone: there is no such file/ });
+  t.match(await refusal(() => loadConnection({})), { code: 'ERR_KUBECONFIG', message: /gone: no such file/ });
   use('gone');
   t.equal(loadConnection({ kubeconfig: join(path, 'sub/b') }).context, 'there', '--kubeconfig wins');
   use('a', 'sub/b', 'contexts');
   t.match(await refusal(() => loadConnection({ context: 'nobody' })), {
-    message: /there is no context "nobody"; it has here, there, both$/,
+    message: /there is no context "nobody"; available contexts: here, there, both$/,
   });
 });
 

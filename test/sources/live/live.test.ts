@@ -107,13 +107,13 @@ t.test('a list with null items is empty', async t => {
   }
 });
 
-t.test('an answer that is no list of the resource is a gap', async t => {
+t.test('an answer that is not a list of the resource is a gap', async t => {
   const answers = [
-    [{ ...page([]), items: {} }, /the items are no list/],
-    [{ ...page([]), items: 'none' }, /the items are no list/],
-    [page(undefined), /the items are no list/],
-    [page(0), /the items are no list/],
-    [page(false), /the items are no list/],
+    [{ ...page([]), items: {} }, /items is not an array/],
+    [{ ...page([]), items: 'none' }, /items is not an array/],
+    [page(undefined), /items is not an array/],
+    [page(0), /items is not an array/],
+    [page(false), /items is not an array/],
     [{ ...page([]), kind: 'ServiceList' }, /expected a PodList, found "ServiceList"/],
     [{ ...page([]), kind: 'Status' }, /expected a PodList, found "Status"/],
     [{}, /expected a PodList, found nothing/],
@@ -133,7 +133,7 @@ t.test('an answer that is no list of the resource is a gap', async t => {
   }
 });
 
-t.test('a repeated continue token is a gap and no endless loop', async t => {
+t.test('a repeated continue token is a gap, and not an endless loop', async t => {
   const { source, requests } = await cluster(t, ({ url }) =>
     page([pod(`after-${tokenOf(url)}`)], tokenOf(url) === 'x' ? 'y' : 'x'),
   );
@@ -149,13 +149,17 @@ t.test('a list with remaining items and no continue token is truncated', async t
   });
   const { names, gap } = await collect(source, Pod);
   t.same(names, ['after-null', 'after-x']);
-  t.match(gap, { of: 'v1/Pod', reason: 'truncated', detail: /the server has 3 more, and does not say how/ });
+  t.match(gap, {
+    of: 'v1/Pod',
+    reason: 'truncated',
+    detail: /the server has 3 more items, but sent no continue token/,
+  });
 });
 
 t.test('a list with too many pages is a gap', async t => {
   const { source, requests } = await cluster(t, (_, __, count) => page([pod(`pod-${count}`)], `token-${count}`));
   const { gap } = await collect(source, Pod);
-  t.match(gap, { of: 'v1/Pod', reason: 'too-large', detail: /it has more than 2000 pages/ });
+  t.match(gap, { of: 'v1/Pod', reason: 'too-large', detail: /the list has more than 2000 pages/ });
   t.equal(requests.length, 2001);
 });
 
@@ -190,7 +194,7 @@ t.test('if a kubelet does not answer, its remaining logs are not requested', asy
   t.ok(answers.slice(0, 20).every(({ gap }) => gap));
   t.match(answers[19]?.gap, {
     reason: 'timeout',
-    detail: /the kubelet of Node lost did not answer the requests before this one/,
+    detail: /the kubelet of Node lost did not answer earlier requests/,
   });
   t.ok(answers.slice(20).every(({ answer }) => answer?.status === 200));
   t.equal(requests.length - before, 4 + 20, 'four requests ran in parallel');
@@ -265,7 +269,7 @@ t.test('a gap says which permission or flag would help', async t => {
   const forbidden = await cluster(t, () => 403);
   t.equal(
     (await collect(forbidden.source, Deployment)).gap?.remedy,
-    'grant the verb list on deployments in API group "apps"; kubefault rbac prints the whole role',
+    'grant the verb list on deployments in API group "apps"; kubefault rbac prints the complete role',
   );
   const { gap } = await collect(forbidden.source, Node);
   t.match(gap, { detail: 'listing nodes: refused (403)', remedy: /^grant the verb list on nodes in API group "";/ });
@@ -273,7 +277,7 @@ t.test('a gap says which permission or flag would help', async t => {
   t.match((await collect(throttled.source, Pod)).gap, { reason: 'throttled', remedy: /--qps/ });
 });
 
-t.test('with -n, single namespaces are listed only if the whole list is refused', async t => {
+t.test('with -n, single namespaces are listed only if the cluster-wide list is forbidden', async t => {
   const { source, requests } = await cluster(t, ({ url = '' }) => {
     if (url.startsWith('/api/v1/pods')) return 403;
     return url.startsWith('/api/v1/namespaces/shop/pods') ? page([pod('a')]) : 403;
@@ -328,7 +332,7 @@ t.test('a built-in resource that is not served is a gap', async t => {
   });
 });
 
-t.test('a server that is no Kubernetes gives ERR_NO_CLUSTER', async t => {
+t.test('a server that is not a Kubernetes API server gives ERR_NO_CLUSTER', async t => {
   const cases: readonly (readonly [Handler, string])[] = [
     [(_, response) => response.writeHead(200, { 'content-type': 'text/html' }).end('<html>'), 'text/html'],
     [() => ({}), 'JSON without it'],
@@ -343,7 +347,7 @@ t.test('a server that is no Kubernetes gives ERR_NO_CLUSTER', async t => {
     await t.rejects(open(t, server), {
       code: 'ERR_NO_CLUSTER',
       exit: 3,
-      message: `${server} (context test) is no Kubernetes API server: expected JSON with gitVersion from /version, found ${found}`,
+      message: `${server} (context test) is not a Kubernetes API server: expected JSON with gitVersion from /version, found ${found}`,
     });
   }
 });
@@ -353,7 +357,7 @@ t.test('refused credentials give ERR_UNAUTHENTICATED', async t => {
   await t.rejects(open(t, server), {
     code: 'ERR_UNAUTHENTICATED',
     exit: 3,
-    message: /context test \(401\)/,
+    message: /context test \(401 Unauthorized\)/,
     hint: /log in again/,
   });
 });

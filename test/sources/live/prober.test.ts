@@ -37,7 +37,7 @@ t.test('a name that does not exist is told apart from a missing answer', async t
   t.match(found, { asked: 1, failures: [] });
 });
 
-t.test('the program answers line by line, and ends with its input', async t => {
+t.test('the program answers line by line, and exits at the end of its input', async t => {
   const text = readFileSync(new URL('../../src/sources/own-pods/prober.js', import.meta.url), 'utf8');
   const child = spawn(process.execPath, ['--input-type=module', '--eval', `${text}\nawait serve();`]);
   const questions: readonly Question[] = [{ ask: 'nameservers' }, { ask: 'resolve', name: 'localhost' }];
@@ -51,7 +51,7 @@ t.test('the program answers line by line, and ends with its input', async t => {
   t.equal(child.exitCode ?? (await once(child, 'exit'))[0], 0);
 });
 
-t.test('without a question, the program ends by itself', async t => {
+t.test('without a request, the program exits by itself', async t => {
   const text = readFileSync(new URL('../../src/sources/own-pods/prober.js', import.meta.url), 'utf8');
   const child = spawn(process.execPath, ['--input-type=module', '--eval', `${text}\nawait serve(0, 100);`]);
   t.equal((await once(child, 'exit'))[0], 0);

@@ -48,7 +48,7 @@ t.test('the script runs in the container of the Node as a single argument', asyn
   });
 });
 
-t.test('a Node that is no kind container with its own name is a gap', async t => {
+t.test('a Node that is not a kind container with the same name is a gap', async t => {
   docker('echo reached');
   for (const providerID of [
     '',

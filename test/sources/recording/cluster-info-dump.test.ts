@@ -75,7 +75,10 @@ for (const [form, make] of Object.entries(forms))
         const path = make(t, Object.fromEntries(files));
         const source = await openSnapshot({ path });
         t.equal(source.target, `cluster-info dump ${path}`);
-        t.match(source.notes, [/Recorded/, /Taken for all 5 namespaces, since kube-public and others are among them/]);
+        t.match(source.notes, [
+          /Recorded/,
+          /Assumed to cover all 5 namespaces, since kube-public and others are among them/,
+        ]);
         t.same(await collect(source, Pod), { names: ['shop/a'], gap: undefined, seen: undefined });
         t.same(await collect(source, Node), { names: ['n1'], gap: undefined, seen: undefined });
         t.same(
@@ -127,7 +130,7 @@ t.test('a missing list is a gap for its namespace, and later namespaces can be m
       const open = missing === `${missing.split('/')[0]}/${resource.plural}.json` ? missing.split('/')[0] : undefined;
       t.same(seen, [...initial, 'shop', 'zoo'].filter(namespace => namespace !== open).toSorted());
     }
-    t.match(source.notes[2], /may have broken off: there is no list of/);
+    t.match(source.notes[2], /may be truncated: there is no list of/);
   }
 });
 
@@ -137,7 +140,7 @@ t.test('a dump that was interrupted in the logs is incomplete', async t => {
   for (const files of [without(whole, 'zoo/a/logs.txt'), cut]) {
     const source = await open(t, files);
     t.match((await collect(source, Service)).gap, { reason: 'not-recorded' });
-    t.match(source.notes[2], /may have broken off: the log of Pod (zoo|shop)\/a is not there to its end/);
+    t.match(source.notes[2], /may be truncated: the log of Pod (zoo|shop)\/a is truncated/);
   }
   const silent = await open(t, without(whole, 'zoo/a/logs.txt', 'shop/a/logs.txt'));
   t.equal((await collect(silent, Service)).gap, undefined, 'the logs may have been deleted on purpose');
@@ -171,7 +174,7 @@ t.test('output of `kubectl get` beside the dump is read', async t => {
 t.test('files outside of the folder of the dump are not read, and a note says so', async t => {
   const files = Object.entries(dump([...initial, 'shop'])).map(([name, content]) => [`dump/${name}`, content]);
   const source = await open(t, { ...Object.fromEntries(files), 'other/pods.json': 'not: [json', 'README.md': '' });
-  t.equal(source.notes.at(-1), 'What lies outside of dump/ was not read.');
+  t.equal(source.notes.at(-1), 'Files outside of dump/ were not read.');
   t.equal((await collect(source, Pod)).gap, undefined);
 });
 

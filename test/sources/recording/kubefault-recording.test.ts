@@ -158,19 +158,19 @@ t.test('an incomplete or changed recording and a later format are refused with t
     all.map(file => (name.test(file.name) ? { ...file, content: Buffer.from(by(file.content.toString())) } : file));
   const refused: readonly (readonly [RegExp, (files: readonly File[]) => readonly File[]])[] = [
     [/no manifest\.json/, all => all.slice(0, -1)],
-    [/is no recording of kubefault/, all => all.slice(1)],
+    [/not a kubefault recording/, all => all.slice(1)],
     [/00001\.jsonl is missing or was changed/, all => all.filter(({ name }) => !name.startsWith('objects/'))],
     [/was changed/, edit(/^objects/, text => text.replace('"name":"b"', '"name":"c"'))],
     [/was changed/, edit(/^objects/, text => text.split('\n').slice(1).join('\n'))],
     [
-      /extra\.jsonl is not in its manifest/,
+      /extra\.jsonl is not in the manifest/,
       all => [...all.slice(0, -1), { name: 'objects/extra.jsonl', content: Buffer.from('{}') }, ...all.slice(-1)],
     ],
     [
-      /its format is 2, made by kubefault 0\.1\.0/,
+      /the format version is 2, written by kubefault 0\.1\.0/,
       edit(/^kubefault/, text => text.replace(/"formatVersion": 1/, '"formatVersion": 2')),
     ],
-    [/manifest\.json is no JSON/, edit(/^manifest/, text => text.slice(0, -5))],
+    [/manifest\.json is not valid JSON/, edit(/^manifest/, text => text.slice(0, -5))],
   ];
   t.ok(await openKubefaultRecording(await rewritten(all => all)), 'an unchanged copy opens');
   for (const [message, change] of refused)

@@ -41,7 +41,7 @@ for (const [form, make] of Object.entries(forms))
     const path = make(t, Object.fromEntries(below));
     const source = await openSnapshot({ path });
     t.equal(source.target, `must-gather ${path}`);
-    t.match(source.notes[1], /^Gathered in default and shop; what lies in other namespaces was not recorded\.$/);
+    t.match(source.notes[1], /^Gathered in default and shop; other namespaces were not recorded\.$/);
     const nodes = await collect(source, Node);
     t.same([nodes.names.toSorted(), nodes.gap], [['n1', 'n2'], undefined]);
     const found = await collect(source, Pod);

@@ -31,7 +31,9 @@ t.test('a long broken file is refused with its line and column', t => {
   const line = `"${'x'.repeat(98)}",\n`;
   const text = `[\n${line.repeat(20_000)}`;
   t.throws(() => parse('long.json', text), { message: /^snapshot long\.json:20002:1: .*cut off/ });
-  t.throws(() => parse('long.json', `${text}!]`), { message: /^snapshot long\.json:20002:1: it is no JSON: \S/ });
+  t.throws(() => parse('long.json', `${text}!]`), {
+    message: /^snapshot long\.json:20002:1: the file is not valid JSON: \S/,
+  });
   t.end();
 });
 
@@ -48,7 +50,7 @@ t.test('a document that is nested too deeply is refused before the stack overflo
   t.end();
 });
 
-t.test('a Helm template is no broken file', t => {
+t.test('a Helm template does not count as a broken file', t => {
   const templates = [
     'kind: Deployment\nmetadata:\n  name: {{ include "shop.name" . }}\n  labels:\n    {{- toYaml . | nindent 4 }}\n',
     '{{- if .Values.enabled }}\nkind: Service\n{{- end }}\n',

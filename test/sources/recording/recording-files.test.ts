@@ -60,9 +60,13 @@ const refused = async (t: Test, path: string, message: RegExp): Promise<void> =>
   await t.rejects(openRecordingFiles(path), { name: 'KubefaultError', code: 'ERR_SNAPSHOT', exit: 2, message });
 };
 
-t.test('an archive with a name that leads out of it is refused', async t => {
+t.test('an archive with a path that points outside of the archive is refused', async t => {
   for (const name of ['../a.json', 'x/../../a.json', 'x/../a.json', '/etc/a.json', './../a.json'])
-    await refused(t, file(t, 'd.tar', tarOf([{ name, content: '{}' }])), /"[^"]*a\.json", a name that leads out of it/);
+    await refused(
+      t,
+      file(t, 'd.tar', tarOf([{ name, content: '{}' }])),
+      /"[^"]*a\.json", a path that points outside of the archive/,
+    );
 });
 
 t.test('an archive with two names for one file is refused', async t => {
@@ -80,14 +84,18 @@ t.test('an archive that is cut off anywhere is refused', async t => {
     tarOf(Array.from({ length: 20 }, (_, i) => ({ name: `${i}.json`, content: 'x'.repeat(i * 99) }))),
   );
   for (const part of [0.1, 0.5, 0.9, 0.99])
-    await refused(t, file(t, 'd.tar.gz', whole.subarray(0, whole.length * part)), /damaged|cut|no file in it/);
+    await refused(
+      t,
+      file(t, 'd.tar.gz', whole.subarray(0, whole.length * part)),
+      /damaged|truncated|contains no files/,
+    );
   const plain = tarOf([{ name: 'a.json', content: 'x'.repeat(5_000) }]);
   await refused(t, file(t, 'd.tar', plain.subarray(0, 3_000)), /damaged/);
 });
 
 t.test('an unsupported archive is refused and not read as YAML', async t => {
   for (const mark of ['fd377a585a00', '28b52ffd', '425a6839'])
-    await refused(t, file(t, 'd.xz', Buffer.from(`${mark}0000`, 'hex')), /unpack it first/);
+    await refused(t, file(t, 'd.xz', Buffer.from(`${mark}0000`, 'hex')), /unpack the archive first/);
 });
 
 t.test('links in an archive are skipped, and links in a directory are followed', async t => {
@@ -114,27 +122,27 @@ t.test('links in an archive are skipped, and links in a directory are followed',
   t.match(await read(recording, name => name !== 'broken.json'), { 'a.json': '1', 'link.json': '1' });
   await t.rejects(
     read(recording, () => true),
-    { code: 'ERR_SNAPSHOT', message: /broken\.json: there is no such file/ },
+    { code: 'ERR_SNAPSHOT', message: /broken\.json: no such file/ },
   );
 });
 
 t.test('a missing file is an error when it is opened and when it is read', async t => {
   const path = directory(t, { 'a.json': '1' });
-  await refused(t, join(path, 'nothing'), /there is no such file or directory/);
+  await refused(t, join(path, 'nothing'), /no such file or directory/);
   const recording = await openRecordingFiles(path);
   rmSync(join(path, 'a.json'));
   await t.rejects(
     read(recording, () => true),
-    { code: 'ERR_SNAPSHOT', message: /a\.json: there is no such file/ },
+    { code: 'ERR_SNAPSHOT', message: /a\.json: no such file/ },
   );
 });
 
-t.test('a single gzipped file is no archive', async t => {
+t.test('a single gzipped file is not an archive', async t => {
   const recording = await openRecordingFiles(file(t, 'nodes.json.gz', gzipSync('{"kind":"List"}')));
   t.same([recording.isArchive, recording.names], [false, ['nodes.json.gz']]);
 });
 
-t.test('text with non-ASCII characters is no archive', async t => {
+t.test('text with non-ASCII characters is not an archive', async t => {
   const recording = await openRecordingFiles(file(t, 'a.yaml', `a: ${'é'.repeat(500)}`));
   t.equal(recording.isArchive, false);
 });
@@ -160,7 +168,7 @@ t.test('a recording of more than 8 GiB is refused before reading', async t => {
   const sink = (): never => t.fail('something was read') as never;
   await t.rejects(
     recording.read(() => ({ write: sink, end: sink })),
-    { code: 'ERR_SNAPSHOT', message: /it holds more than 8 GiB/ },
+    { code: 'ERR_SNAPSHOT', message: /the recording contains more than 8 GiB/ },
   );
   await t.resolves(
     recording.read(() => undefined),

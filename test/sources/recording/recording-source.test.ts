@@ -137,7 +137,7 @@ t.test('a map with a hidden key is a gap', async t => {
   t.equal(found.spec.ports[0].port, 80);
 });
 
-t.test('a hidden value in a dropped member has no effect', async t => {
+t.test('a hidden value in a dropped field has no effect', async t => {
   const files = bundle({}) as Record<string, string>;
   const status = { images: [{ names: ['a', mask] }], nodeInfo: { kubeletVersion: 'v1.34.0' } };
   files['cluster-resources/nodes.json'] = list('v1/Node', [{ metadata: { name: 'n1' }, spec: {}, status }]);

@@ -153,7 +153,7 @@ t.test('an empty List of a namespaced resource is a gap if its namespace is unkn
 t.test('the remedy for an empty List is the recording script and not the same command again', async t => {
   const source = await open(t, { 'deployments.json': list(), 'nodes.json': list(object('Node', 'n1', undefined)) });
   t.match((await collect(source, Deployment)).gap, {
-    detail: 'the empty List in deployments.json does not say of which namespaces it is',
+    detail: 'the empty List in deployments.json does not say which namespaces it covers',
     remedy: /kubefault snapshot script$/,
   });
 });
@@ -275,7 +275,7 @@ t.test('a malformed object is a gap for its resource only', async t => {
   t.equal((await collect(source, Node)).gap, undefined);
 });
 
-t.test('an item that is no object is malformed', async t => {
+t.test('an item that is not an object is malformed', async t => {
   for (const item of [null, 'text', 7]) {
     const source = await open(t, {
       'a.json': json({ kind: 'PodList', apiVersion: 'v1', items: [item] }),
@@ -402,8 +402,8 @@ t.test('a YAML file with nested aliases is refused before it uses much memory', 
 });
 
 t.test('a path without a recording is refused with the reason', async t => {
-  await t.rejects(open(t, {}), { code: 'ERR_SNAPSHOT', message: /holds no \.json, \.yaml or \.yml file/ });
-  await t.rejects(open(t, { 'a.txt': 'x', 'b.log': 'y' }), { code: 'ERR_SNAPSHOT', message: /holds no \.json/ });
+  await t.rejects(open(t, {}), { code: 'ERR_SNAPSHOT', message: /contains no \.json, \.yaml or \.yml file/ });
+  await t.rejects(open(t, { 'a.txt': 'x', 'b.log': 'y' }), { code: 'ERR_SNAPSHOT', message: /contains no \.json/ });
   await t.rejects(open(t, { 'package.json': '{"name":"x"}', 'empty.yaml': '' }), {
     code: 'ERR_SNAPSHOT',
     message: /no Kubernetes object/,
@@ -411,7 +411,7 @@ t.test('a path without a recording is refused with the reason', async t => {
   const path = join(t.testdirName, 'not-there');
   await t.rejects(openSnapshot({ path }), {
     code: 'ERR_SNAPSHOT',
-    message: `snapshot ${path}: there is no such file or directory`,
+    message: `snapshot ${path}: no such file or directory`,
   });
 });
 
@@ -458,7 +458,7 @@ t.test('a folder with recordings of two clusters is refused', async t => {
     JSON.stringify({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'kube-system', uid } });
   const twice = t.testdir({ eu: { 'a.json': of('u-1') }, us: { 'a.json': of('u-2') } });
   await t.rejects(openSnapshot({ path: twice }), {
-    message: /two clusters or times, since Namespace kube-system has two uids: name the one of each/,
+    message: /two clusters or times, because Namespace kube-system has two uids: give one recording at a time/,
   });
   await t.resolves(openSnapshot({ path: join(twice, 'eu') }));
 });
@@ -467,19 +467,21 @@ t.test('two uids of one name show two clusters, except for Pods', async t => {
   const of = (kind: string, uid: string) => list(object(kind, 'a', 'shop', { uid }));
   const open = async (kind: string) =>
     await openSnapshot({ path: t.testdir({ 'eu.json': of(kind, 'u-1'), 'us.json': of(kind, 'u-2') }) });
-  await t.rejects(open('Service'), { message: /two clusters or times, since Service a has two uids/ });
+  await t.rejects(open('Service'), { message: /two clusters or times, because Service a has two uids/ });
   await t.resolves(open('Pod'), 'a StatefulSet replaced it between two lists');
 });
 
 t.test('a folder with recordings of two times is refused', async t => {
   const [two, one] = [list(pod('a'), pod('b', 'other')), list(pod('a'), pod('c', 'other'))];
   const path = t.testdir({ monday: { 'pods.json': two }, tuesday: { 'pods.json': one } });
-  await t.rejects(openSnapshot({ path }), { message: /monday\/pods\.json and tuesday\/pods\.json are of two times/ });
+  await t.rejects(openSnapshot({ path }), {
+    message: /monday\/pods\.json and tuesday\/pods\.json are from different times/,
+  });
   const parts = t.testdir({ shop: { 'pods.json': list(pod('a')) }, other: { 'pods.json': list(pod('b', 'other')) } });
   await t.resolves(openSnapshot({ path: parts }), 'folders of two namespaces are allowed');
   const before = list(pod('a'), pod('b'));
   const oneNamespace = t.testdir({ before: { 'pods.json': before }, after: { 'pods.json': list(pod('a')) } });
-  await t.rejects(openSnapshot({ path: oneNamespace }), { message: /are of two times/ });
+  await t.rejects(openSnapshot({ path: oneNamespace }), { message: /are from different times/ });
 });
 
 const all = list(service('kubernetes', 'default'), service('kube-dns', 'kube-system'));
@@ -492,8 +494,8 @@ t.test('a list with missing items, further pages or repeated objects is a gap', 
   for (const [flaw, text] of [
     ['its items are missing', podList({})],
     ['another page follows', podList({ items, metadata: { remainingItemCount: 3 } })],
-    ['Pod a is there twice', podList({ items: [...items, ...items] })],
-    ['Pod a is there twice', list(...items, ...items)],
+    ['Pod a appears twice', podList({ items: [...items, ...items] })],
+    ['Pod a appears twice', list(...items, ...items)],
   ] as const)
     t.match(await gapOf(t, Pod, { 'pods.json': text }), { reason: 'not-recorded', detail: new RegExp(flaw) });
   t.equal(await gapOf(t, Pod, { 'pods.json': podList({ items, metadata: { remainingItemCount: 0 } }) }), undefined);
@@ -565,7 +567,7 @@ t.test('reading a status that was removed is a gap', async t => {
 
 t.test('a note names the resources with an empty List', async t => {
   const { notes } = await open(t, { 'statefulsets.json': list(), 'jobs.json': list(), 's.json': all });
-  t.match(notes.at(-1), /^Empty lists count, .*: there are no jobs and statefulsets\.$/);
+  t.match(notes.at(-1), /^Empty lists are trusted, .*: there are no jobs and statefulsets\.$/);
 });
 
 t.test('files with the endings .json.gz, .JSON and .json.txt are read', async t => {
@@ -575,7 +577,7 @@ t.test('files with the endings .json.gz, .JSON and .json.txt are read', async t 
   t.same((await collect(source, Pod)).names, ['shop/a']);
   t.same((await collect(source, Node)).names, ['n1']);
   t.equal((await collect(source, Service)).gap, undefined);
-  t.match(source.notes, [/Recorded/, 'Passed over by their names: notes.txt.']);
+  t.match(source.notes, [/Recorded/, 'Skipped because of their file names: notes.txt.']);
   t.same((await collect(await openSnapshot({ path: join(path, 'nodes.json.gz') }), Node)).names, ['n1']);
 });
 
@@ -583,14 +585,14 @@ t.test('an empty List followed by an error of kubectl is a gap', async t => {
   const refused = 'Error from server (Forbidden): statefulsets.apps is forbidden: User "jane" cannot list it';
   const source = await open(t, { 'statefulsets.json': `${list()}\n${refused}\n`, 'all.json': everywhere });
   t.match((await collect(source, StatefulSet)).gap, { reason: 'not-recorded' });
-  t.match(source.notes[1], /^Lines of statefulsets\.json that are no objects: Error from server \(Forbidden\)/);
+  t.match(source.notes[1], /^Lines of statefulsets\.json that are not objects: Error from server \(Forbidden\)/);
 });
 
 t.test('a note names Helm templates, which are skipped', async t => {
   const chart = 'kind: Deployment\nmetadata:\n  name: {{ include "a" . }}\n  labels:\n    {{- toYaml . }}\n';
   const source = await open(t, { 'all.json': everywhere, chart: { templates: { 'deployment.yaml': chart } } });
   t.same((await collect(source, Deployment)).names, []);
-  t.equal(source.notes[1], 'Passed over, since they are templates: chart/templates/deployment.yaml.');
+  t.equal(source.notes[1], 'Skipped, because they are templates: chart/templates/deployment.yaml.');
 });
 
 t.test('the output of `kubectl cluster-info dump` without a directory is read with its logs', async t => {
@@ -623,5 +625,5 @@ t.test('a file that is not in UTF-8 is read and named in a note', async t => {
   const path = t.testdir({ 'all.json': Buffer.from(list(pod('a'), { ...service('s'), note: 'Süd' }), 'latin1') });
   const source = await openSnapshot({ path });
   t.same((await collect(source, Pod)).names, ['shop/a']);
-  t.match(source.notes[1], /letters are lost, since these files are not in UTF-8: all\.json/);
+  t.match(source.notes[1], /characters are lost, because these files are not valid UTF-8: all\.json/);
 });

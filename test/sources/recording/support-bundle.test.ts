@@ -168,7 +168,7 @@ t.test('collection errors are a gap for their resource and namespace', async t =
     remedy: /collect the bundle again/,
   });
   t.same([pods.seen, pods.names], [initial, ['shop/a']], 'the file exists but can be incomplete');
-  t.match(some.notes[2], /has errors over pods\.$/);
+  t.match(some.notes[2], /has collection errors for pods\.$/);
   t.equal((await collect(some, Service)).gap, undefined);
   const unlisted = await open(t, errors('pods', { 'made-meanwhile': 'pods is forbidden' }));
   t.match((await collect(unlisted, Pod)).gap, { reason: 'not-recorded' }, 'a namespace was created in the meantime');
@@ -257,7 +257,7 @@ t.test('an archive with two bundles is refused', async t => {
   const files = { ...below('east/', whole), ...below('west/', whole) };
   await t.rejects(openSnapshot({ path: archive(t, files) }), {
     code: 'ERR_SNAPSHOT',
-    message: /more than one support bundle, in east\/ and west\/: name one of them/,
+    message: /more than one support bundle, in east\/ and west\/: give the path of one/,
   });
 });
 

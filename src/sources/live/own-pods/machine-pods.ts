@@ -35,7 +35,7 @@ export class MachinePods {
    */
   async run({ node: name, script }: NodeCommand, nodes: readonly Node[]): Promise<string> {
     const node = nodes.find(({ metadata }) => metadata.name === name);
-    if (!node) throw new ApiFailure('not-served', 'the Node is gone');
+    if (!node) throw new ApiFailure('not-served', 'the Node no longer exists');
     this.#prepared ??= this.#pods.prepare([node], podKind);
     await this.#prepared;
     const { connection } = await this.#pods.podOn(name, podKind);

@@ -15,7 +15,7 @@ export async function testFromOwnPod(task: ProbeTask, nodes: readonly Node[], po
   if (task.task === 'question') return await answer(task.question);
   if (task.task === 'isolated')
     throw new ApiFailure('not-served', 'only the Pod of this run tests the network', {
-      remedy: 'with --probe-image IMAGE, further Pods are started',
+      remedy: 'with --probe-image IMAGE, additional Pods are started',
     });
   const own = Object.values(networkInterfaces()).flatMap(found => (found ?? []).map(({ address }) => address));
   const pod = pods.find(({ status }) => own.includes(status?.podIP ?? ''));

@@ -140,7 +140,7 @@ export class OwnPods {
   #refused(what: string, message: string): ApiFailure {
     const capability = ownNamespaces[this.#namespace] === 'privileged' ? 'node-access,privileged-pods' : 'probe';
     const remedy = `kubefault rbac --allow ${capability} prints the namespace and the role that the Pods need`;
-    return new ApiFailure('forbidden', `${what} of kubefault is refused: ${message}`, { remedy });
+    return new ApiFailure('forbidden', `${what} of kubefault was refused: ${message}`, { remedy });
   }
 
   #describe(node: string, { call, spec, container }: PodKind): OwnPod {

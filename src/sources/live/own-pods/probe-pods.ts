@@ -68,7 +68,7 @@ export class ProbePods {
   /** Starts a Pod on each Node of the sample. A Pod that does not start is noted. If no Pod starts, this throws. */
   async #places(all: readonly Node[]): Promise<ProbePlaces> {
     const { sample, from } = sampleOf(all, this.#mostNodes);
-    if (sample.length === 0) throw new ApiFailure('not-served', 'no Node is Ready and can run a Pod of Linux');
+    if (sample.length === 0) throw new ApiFailure('not-served', 'no Node is Ready and can run a Linux Pod');
     await this.#pods.prepare(sample, podKind(false));
     const names = sample.map(({ metadata }) => metadata.name);
     const outcomes = await Promise.allSettled(names.map(node => this.#placeOn(node)));

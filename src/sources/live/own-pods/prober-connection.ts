@@ -31,7 +31,7 @@ export class ProberConnection {
     this.#socket = socket;
     this.ended = new Promise(resolve => socket.addEventListener('close', resolve));
     socket.addEventListener('message', ({ data }) => this.#receive(Buffer.from(data as ArrayBuffer)));
-    const fail = (): void => this.#fail(new ApiFailure('server-error', 'the connection to the probe Pod has ended'));
+    const fail = (): void => this.#fail(new ApiFailure('server-error', 'the connection to the probe Pod was closed'));
     socket.addEventListener('close', fail);
     socket.addEventListener('error', fail);
   }
@@ -68,7 +68,7 @@ export class ProberConnection {
     try {
       return await new Promise((resolve, reject) => {
         if (this.#socket.readyState !== this.#socket.OPEN)
-          throw new ApiFailure('server-error', 'the connection to the probe Pod has ended');
+          throw new ApiFailure('server-error', 'the connection to the probe Pod was closed');
         this.#waiting.set(id, { resolve, reject });
         timer = setTimeout(() => reject(new ApiFailure('timeout', 'the probe Pod does not answer')), timeout);
         this.#socket.send(Buffer.concat([Buffer.of(channels.stdin), Buffer.from(line)]));
