@@ -1,5 +1,5 @@
 /**
- * Groups items by a key. The groups are in the order of their first members. This function replaces `Map.groupBy`,
+ * Groups items by a key. The groups are in the order of their first items. This function replaces `Map.groupBy`,
  * which Node.js 20 lacks.
  */
 export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): ReadonlyMap<K, readonly T[]> {

@@ -25,7 +25,7 @@ const layers: readonly { readonly folder: string; readonly packages: readonly st
   {
     folder: 'results',
     packages: [],
-    holds: 'verdicts, findings and events: what is told to others, however it came about',
+    holds: 'verdicts, findings and events: the output of a run',
   },
   {
     folder: 'reporters',
@@ -35,7 +35,7 @@ const layers: readonly { readonly folder: string; readonly packages: readonly st
   {
     folder: 'documents',
     packages: ['node:crypto'],
-    holds: 'what is read by key, such as logs',
+    holds: 'evidence that is read by key, such as logs',
   },
   {
     folder: 'sdk',
@@ -50,12 +50,12 @@ const layers: readonly { readonly folder: string; readonly packages: readonly st
   {
     folder: 'evidence',
     packages: [],
-    holds: 'what was seen and what was not, whoever looked',
+    holds: 'evidence and gaps, independent of the source',
   },
   {
     folder: 'decoding',
     packages: [],
-    holds: 'what a server or file says, as checks see it: the same from every source',
+    holds: 'objects decoded for checks, equal from every source',
   },
   {
     folder: 'causes',
@@ -86,7 +86,7 @@ const layers: readonly { readonly folder: string; readonly packages: readonly st
   {
     folder: 'waivers',
     packages: ['picomatch'],
-    holds: 'what is accepted for a while',
+    holds: 'temporarily accepted findings and gaps',
   },
   {
     folder: 'runner',
@@ -140,7 +140,7 @@ const layers: readonly { readonly folder: string; readonly packages: readonly st
   {
     folder: 'config',
     packages: ['node:fs', 'node:path'],
-    holds: 'a configuration is whole and valid before anything is done with it',
+    holds: 'a configuration is complete and valid before it is used',
   },
   {
     folder: 'scenarios',
@@ -155,7 +155,7 @@ const layers: readonly { readonly folder: string; readonly packages: readonly st
       'type:kind-node-wrapper',
       'yaml',
     ],
-    holds: 'clusters broken, judged as a run does, and repaired',
+    holds: 'clusters broken, examined as in a run, and repaired',
   },
 ];
 
@@ -178,12 +178,12 @@ const others: readonly { readonly from: string; readonly to: readonly string[]; 
   {
     from: 'checks',
     to: ['kubefault/sdk', 'kubefault/resources', 'kubefault/documents'],
-    because: 'a check is pure: what it needs of the world it declares',
+    because: 'a check is pure: it declares all its inputs',
   },
   {
     from: 'clusters/scenarios',
     to: ['kubefault/testing', '../clusters/scenarios'],
-    because: 'a scenario is data and steps: it is run as those of plugins are',
+    because: 'a scenario is data and steps, and runs like a scenario of a plugin',
   },
 ];
 

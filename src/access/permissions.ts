@@ -48,7 +48,6 @@ interface Need extends Pick<Permission, 'ifAllowed' | 'onlyIn'>, Pick<Access, 'g
   readonly id: string;
 }
 
-/** The permission for each resource and document. */
 const needsOf = (resources: Plan['resources'], documents: Plan['documents']): readonly Need[] => [
   // The resource `Cluster` is the version of the API server, which needs no permission.
   ...resources

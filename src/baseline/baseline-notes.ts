@@ -1,7 +1,6 @@
 import { waiverCheck } from '../results/waiver.ts';
 import type { Baseline } from './baseline.ts';
 
-/** The run that is compared with the baseline. */
 export interface ComparedRun {
   readonly cluster: string;
   readonly clusterUid?: string | undefined;

@@ -4,7 +4,7 @@ import type { Report } from '../results/report.ts';
 import type { CheckResult, Verdict } from '../results/result.ts';
 
 /**
- * The findings and gaps of a run, for comparisons with later runs. `baseline.schema.json` describes the same members.
+ * The findings and gaps of a run, for comparisons with later runs. `baseline.schema.json` describes the same fields.
  */
 export interface Baseline {
   readonly $schema: 'urn:kubefault:baseline:1';

@@ -7,7 +7,6 @@ import { applyBaseline } from './apply-baseline.ts';
 import { baselineOf } from './baseline.ts';
 import { baselineNotes } from './baseline-notes.ts';
 
-/** One finding with the id of its check. */
 export interface CheckFinding {
   readonly check: string;
   readonly finding: Finding;
@@ -146,7 +145,7 @@ function absentIn({ absent, exit, reasons, checks, failOn, failOnNew, shard }: R
       ? [`the second report is part ${shard.index} of ${shard.of}: the other parts were not examined`]
       : [];
   if (absent) return [...otherParts, ...absent];
-  // Old reports lack the member `absent`. If no check explains their exit code 3, `reasons` name the missing parts.
+  // Old reports lack the field `absent`. If no check explains their exit code 3, `reasons` name the missing parts.
   const isExplained = checks.some(check => blockReason(check, failOn, failOnNew) === 'could-not-tell');
   return exit === 3 && !isExplained ? [...otherParts, ...reasons] : otherParts;
 }

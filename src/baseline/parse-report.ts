@@ -11,7 +11,7 @@ import { type Baseline, baselineOf } from './baseline.ts';
 /**
  * Parses the JSON report of one cluster for a comparison. `name` is the name of the file, for errors.
  *
- * @throws KubefaultError if the text is no report, or if the run was interrupted.
+ * @throws KubefaultError if the text is not a report, or if the run was interrupted.
  */
 export function parseReport(text: string, name: string): Report {
   const content = parse(text, name);
@@ -23,7 +23,7 @@ export function parseReport(text: string, name: string): Report {
 /**
  * Parses the JSON reports of one or more clusters, to show them in another format. A run may be interrupted.
  *
- * @throws KubefaultError if the text is no report, or if the results of a run do not fit its exit code.
+ * @throws KubefaultError if the text is not a report, or if the results of a run do not fit its exit code.
  */
 export function parseReports(text: string, name: string): readonly Report[] {
   const content = parse(text, name);
@@ -139,7 +139,7 @@ function validate<Format extends keyof Formats>(format: Format, content: unknown
   return valid;
 }
 
-/** Compiles the schema of a format. Unknown members are allowed, because a later minor version can add members. */
+/** Compiles the schema of a format. Unknown fields are allowed, because a later minor version can add fields. */
 function schemaValidator(format: keyof Formats): ReturnType<Ajv2020['compile']> {
   const path = format === 'report' ? 'src/results/report.schema.json' : 'src/baseline/baseline.schema.json';
   const schema = JSON.parse(readFileSync(join(packageRoot, path), 'utf8'), (key, value: unknown) =>

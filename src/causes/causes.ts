@@ -43,9 +43,9 @@ const longestDelay = 60_000;
  * How many possible causes are kept for each finding and route. One is not enough, because that cause may itself be an
  * effect of the finding.
  */
-const mostCandidates = 5;
+const maxCandidates = 5;
 /** How many other causes are named beside the chosen cause of a finding. */
-const mostOtherCauses = 5;
+const maxOtherCauses = 5;
 /** Layers that fail in the whole cluster if certain Pods fail, such as the Pods of cluster DNS. */
 const layersThatNeedPods = new Set(['dns', 'network', 'service', 'kube-proxy']);
 
@@ -175,7 +175,7 @@ class ChosenExplanations {
       .filter(({ via }) => via.length === 0)
       .map(({ cause }) => cause)
       .filter(cause => !this.#isInChain(cause, effect) && !this.#isInChain(effect, cause));
-    return [...new Set(others)].slice(0, mostOtherCauses);
+    return [...new Set(others)].slice(0, maxOtherCauses);
   }
 
   /** Is `wanted` the finding itself, the cause of the finding, the cause of that cause, and so on? */
@@ -250,7 +250,7 @@ function bestCauses(
   for (const cause of sorted) {
     if (cause.finding === effect.finding || startsTooLate(cause, effect)) continue;
     best.add(cause.finding);
-    if (best.size === mostCandidates) break;
+    if (best.size === maxCandidates) break;
   }
   return best;
 }

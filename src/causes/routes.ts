@@ -10,7 +10,7 @@ export type CausedBy = Readonly<Record<string, Relation | readonly Relation[]>>;
  * A way from the findings of one check (the effects) to the findings of another check (the possible causes).
  *
  * Example: a Node is not Ready, so a Pod is not Ready, so a Service has no endpoint. If Pods could not be read, there
- * is no finding on the Pod. A route still leads from the Service to the Node, and the check of Pods is in `via`.
+ * is not a finding on the Pod. A route still leads from the Service to the Node, and the check of Pods is in `via`.
  */
 export interface Route {
   /** The check whose findings can be the cause. */
@@ -24,7 +24,7 @@ export interface Route {
 }
 
 /** The most incomplete checks on a route. A longer route is too uncertain to help a reader. */
-const mostIncomplete = 3;
+const maxIncomplete = 3;
 
 /**
  * Finds all routes from the findings of a check to findings that can explain them. A route goes past another check only
@@ -43,7 +43,7 @@ export function routesFrom(
         if (hasFindings(to)) routes.push({ to, via, relationsToVia, lastRelation });
         // A route passes each check only once.
         const isNew = to !== check && !via.includes(to);
-        if (!sawEverything(to) && isNew && via.length < mostIncomplete)
+        if (!sawEverything(to) && isNew && via.length < maxIncomplete)
           walk(to, [...relationsToVia, lastRelation], [...via, to]);
       }
   };

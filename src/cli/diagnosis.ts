@@ -7,7 +7,7 @@ import type { Plan } from '../runner/plan.ts';
 import type { AccessReview, Identity } from '../sources/live/access-review.ts';
 import { formatDuration } from '../text/duration.ts';
 
-/** The answer of `kubefault doctor`. `-o json` prints this object, so that its members are a public format. */
+/** The answer of `kubefault doctor`. `-o json` prints this object, so that its fields are a public format. */
 export interface Diagnosis {
   readonly schemaVersion: '1.0';
   readonly target: Pick<AccessReview, 'context' | 'server' | 'version'>;
@@ -26,11 +26,10 @@ export interface Diagnosis {
   readonly grant: readonly (NamespaceManifest | RoleManifest | RoleBindingManifest)[];
   readonly warnings: readonly string[];
   readonly notes: readonly string[];
-  /** Members with text from the server. Programs must not run or render this text. */
+  /** Fields with text from the server. Programs must not run or render this text. */
   readonly untrusted: readonly string[];
 }
 
-/** The answers of one API server. */
 interface ServerAnswers {
   readonly review: Pick<AccessReview, 'context' | 'server' | 'version' | 'ahead'>;
   readonly identity: Diagnosis['identity'];

@@ -52,7 +52,7 @@ const formatOption = (schema: { readonly [keyword: string]: unknown } | undefine
 function describeStep(step: ReadStep): string {
   switch (step.at) {
     case 'list':
-      return `${plural(step.found, kindOf(step.resource))}${describePlace(step.where)}`;
+      return `${plural(step.found, kindOf(step.resource))}${describeWhere(step.where)}`;
     case 'object':
       return `${formatRef(step.on)}: ${step.found ? 'found' : 'does not exist'}`;
     case 'document':
@@ -63,7 +63,7 @@ function describeStep(step: ReadStep): string {
 }
 
 /** The restrictions of a list: ` in namespace shop, with labels app=cart`. */
-function describePlace({ namespace, labels, owner, node }: Where): string {
+function describeWhere({ namespace, labels, owner, node }: Where): string {
   const parts: string[] = [];
   if (namespace !== undefined) parts.push(`in namespace ${namespace}`);
   if (node !== undefined) parts.push(`on Node ${node}`);

@@ -66,7 +66,7 @@ export interface KindTarget {
   readonly close: () => Promise<void>;
 }
 
-/** Members of `LiveOptions` that select the cluster. The undefined members override flags and the configuration. */
+/** Fields of `LiveOptions` that select the cluster. The undefined fields override flags and the configuration. */
 interface OpenCluster {
   readonly kubeconfig: string;
   readonly context: undefined;

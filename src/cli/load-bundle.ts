@@ -92,7 +92,7 @@ const pathInConfig = (configFile: PlacedFile | undefined, path: string | undefin
 /**
  * Reads the baseline of a run, if there is one.
  *
- * @throws KubefaultError if the file is no complete report or baseline.
+ * @throws KubefaultError if the file is not a complete report or baseline.
  */
 export async function loadBaseline(bundle: Configured, pathInFlag?: string): Promise<Baseline | undefined> {
   const path = baselinePath(bundle, pathInFlag);
@@ -121,7 +121,7 @@ export async function loadWaivers(
   const checks = Object.fromEntries(registered.map(({ id, check }) => [id, check]));
   const inConfig = configFile ? resolveWaivers(configFile, config.waivers ?? [], checks) : [];
   const inFile = path === undefined ? [] : await readWaivers(path, checks);
-  // Reports contain these places. Relative places keep reports equal on every machine.
+  // Reports contain these file positions. Relative paths keep reports equal on every machine.
   return [...inConfig, ...inFile].map(waiver => ({ ...waiver, place: relative(process.cwd(), waiver.place) }));
 }
 

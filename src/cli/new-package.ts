@@ -23,12 +23,12 @@ interface NewPackage {
 }
 
 /**
- * Writes a package with a check of a custom resource into `folder`. Existing files stay, but `package.json` gets the members
+ * Writes a package with a check of a custom resource into `folder`. Existing files stay, but `package.json` gets the fields
  * that it lacks.
  *
  * @param id the id of the check: `certs/certificate-not-ready`
  * @param resource the id of the resource: `cert-manager.io/v1/Certificate`
- * @throws KubefaultError if the text is no id of a custom resource, or if the check exists
+ * @throws KubefaultError if the text is not an id of a custom resource, or if the check exists
  */
 export async function writePackage(folder: string, id: string, resource: string): Promise<NewPackage> {
   const target = parseResource(resource);
@@ -92,7 +92,7 @@ function renaming(id: string, { group, version, kind }: CustomResource, name: st
 /** `certificate-not-ready` becomes `certificateNotReady`. */
 const camelCase = (text: string): string => text.replace(/-+(.)/g, (_, letter: string) => letter.toUpperCase());
 
-/** Adds the members that a plugin needs. `npm install` may have written the file before. */
+/** Adds the fields that a plugin needs. `npm install` may have written the file before. */
 async function completePackageJson(path: string, name: string): Promise<void> {
   const before = existsSync(path) ? (JSON.parse(await readFile(path, 'utf8')) as Record<string, unknown>) : {};
   const isComplete = before['exports'] !== undefined;

@@ -71,7 +71,7 @@ export function commaSeparated(value: string, before: readonly string[] = []): r
 /**
  * Converts a duration from a flag or from the configuration to milliseconds. `flag` and `command` are for errors.
  *
- * @throws KubefaultError if the text is no duration, or if the duration is a time limit of 0.
+ * @throws KubefaultError if the text is not a duration, or if the duration is a time limit of 0.
  */
 export function durationOf(text: string, flag: string, command?: string): number;
 export function durationOf(text: string | undefined, flag: string, command?: string): number | undefined;

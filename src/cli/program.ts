@@ -64,7 +64,7 @@ export async function runProgram(argv: readonly string[]): Promise<number> {
   const program = createProgram(basename(argv[1] ?? '') === 'kubectl-fault' ? 'kubectl fault' : 'kubefault');
   let outputError: unknown;
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-    // EPIPE is no problem: the reader, such as `head`, has enough.
+    // EPIPE is not a problem: the reader, such as `head`, has enough.
     if (error.code !== 'EPIPE') outputError = error;
   });
   // If standard error is closed, the exit code still tells the result.

@@ -5,12 +5,11 @@ import { severities } from '../results/severity.ts';
 import { type BundleFlags, bundleOptions } from './load-bundle.ts';
 import { envOption, oneClusterOption } from './options.ts';
 import { type ReportFlags, reportOptions } from './reports.ts';
-import type { RunTermsFlags } from './run-terms.ts';
+import type { RunSettingsFlags } from './run-settings.ts';
 import { scopeOptions, selectionOptions } from './selection-options.ts';
 import { capabilityDetailOptions, requestOptions, type TargetFlags, targetOptions } from './target-options.ts';
 
-/** The flags of `kubefault run`. */
-export interface RunFlags extends RunTermsFlags, Omit<TargetFlags, 'context'>, BundleFlags, ReportFlags {
+export interface RunFlags extends RunSettingsFlags, Omit<TargetFlags, 'context'>, BundleFlags, ReportFlags {
   readonly context?: readonly string[];
   readonly snapshot?: string;
   readonly kindCluster?: string | true;

@@ -73,7 +73,7 @@ function parsePositive(value: string): number {
 /**
  * Says how to connect to the selected cluster. Flags win over the configuration. Errors name `command`.
  *
- * @throws KubefaultError if the request timeout is no duration.
+ * @throws KubefaultError if the request timeout is not a duration.
  */
 export const liveOptions = (flags: TargetFlags, config: Config, command: string, signal: AbortSignal): LiveOptions => ({
   kubeconfig: flags.kubeconfig ?? config.kubeconfig,

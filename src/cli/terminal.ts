@@ -8,7 +8,7 @@ export function useColor(flag: 'auto' | 'always' | 'never', stream: { readonly i
   return stream.isTTY === true && process.env['TERM'] !== 'dumb';
 }
 
-/** Aligns the columns of a table, also if a cell has characters that take two places on a terminal. */
+/** Aligns the columns of a table, also if a cell has characters that take two columns on a terminal. */
 export function textTable(rows: readonly (readonly string[])[]): readonly string[] {
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map(row => stringWidth(row[column] ?? ''))));
   return rows.map(row =>

@@ -16,8 +16,8 @@ export async function readInput(path: string): Promise<string> {
     for await (const part of process.stdin) parts.push(part as Buffer);
     return readText(Buffer.concat(parts));
   } catch (error) {
-    const place = error instanceof BrokenFile ? `:${error.line}:${error.column}` : '';
-    throw failure('ERR_INPUT', { file: `${nameOfInput(path)}${place}`, reason: reasonOf(error) });
+    const position = error instanceof BrokenFile ? `:${error.line}:${error.column}` : '';
+    throw failure('ERR_INPUT', { file: `${nameOfInput(path)}${position}`, reason: reasonOf(error) });
   }
 }
 

@@ -5,7 +5,6 @@ import { waiverList } from '../waivers/waivers-schema.ts';
 
 type JsonSchema = { readonly [keyword: string]: unknown };
 
-/** The schema of a list of names. */
 const names = (description: string): JsonSchema => ({
   type: 'array',
   items: { type: 'string', minLength: 1 },

@@ -15,14 +15,14 @@ import { configSchema } from './config-schema.ts';
 export const readConfigFile = async (path: string): Promise<PlacedFile> =>
   isData(path) ? readPlacedFile(path, 'ERR_CONFIG_UNREADABLE') : await runConfigFile(path);
 
-/** Runs a configuration in TypeScript or JavaScript. Errors name the member of a value, because its line is unknown. */
+/** Runs a configuration in TypeScript or JavaScript. Errors name the field of a value, because its line is unknown. */
 async function runConfigFile(path: string): Promise<PlacedFile> {
   try {
     const module = await loadModule(path);
     return {
       path,
       content: module['default'] ?? {},
-      place: members => (members.length > 0 ? `${path} (${members.join('.')})` : path),
+      place: fields => (fields.length > 0 ? `${path} (${fields.join('.')})` : path),
     };
   } catch (error) {
     throw failure('ERR_CONFIG_UNREADABLE', { file: path, reason: reasonOf(error) });
@@ -32,7 +32,7 @@ async function runConfigFile(path: string): Promise<PlacedFile> {
 /**
  * Validates a configuration, including its waivers and the options of these checks.
  *
- * @throws KubefaultError with the place of the first error, what was expected and found, and the nearest valid name.
+ * @throws KubefaultError with the position of the first error, what was expected and found, and the nearest valid name.
  */
 export function validateConfig(file: PlacedFile, checks: Readonly<Record<string, AnyCheck>>): Config {
   validateFile(file, configSchema(checks), 'the configuration');

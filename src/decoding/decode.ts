@@ -12,7 +12,7 @@ import { common, emptyMap, maps, type Redaction, redactionBelow, safeText } from
 /** The most levels of an object. Deeper objects are refused, because they would overflow the stack. */
 const deepest = 200;
 
-type Json = { [member: string]: unknown };
+type Json = { [field: string]: unknown };
 
 /** Parts that several objects of a run have in common, by their text. */
 export type Pool = Map<string, object>;
@@ -23,7 +23,7 @@ export type Pool = Map<string, object>;
  *
  * @param keeps hidden values that selected checks may read, such as `ConfigMap kube-system/coredns data.Corefile`
  * @param pool saves memory: objects with the same pool share equal parts, such as labels
- * @throws Malformed if the value is no object of this resource.
+ * @throws Malformed if the value is not an object of this resource.
  */
 export function decode(resource: AnyResource, raw: unknown, keeps: ReadonlySet<string> = new Set(), pool?: Pool): any {
   const { item, metadata } = validated(resource, raw);
@@ -55,13 +55,13 @@ export function validated(resource: AnyResource, item: unknown): { readonly item
     throw new Malformed(`${kindOf(resource)} ${metadata['name']} has no metadata.namespace`);
   if (item['kind'] !== undefined && item['kind'] !== kindOf(resource))
     throw new Malformed(`expected ${kindOf(resource)}, found ${String(item['kind'])} ${metadata['name']}`);
-  for (const member of resource.requires ?? [])
-    if (!isObject(item[member])) throw new Malformed(`${kindOf(resource)} ${metadata['name']} has no ${member}`);
+  for (const field of resource.requires ?? [])
+    if (!isObject(item[field])) throw new Malformed(`${kindOf(resource)} ${metadata['name']} has no ${field}`);
   return { item, metadata };
 }
 
 /**
- * Replaces the large member `fieldsV1` of a managed field by the names of its top-level members:
+ * Replaces the large field `fieldsV1` of a managed field by the names of its top-level fields:
  * `{ 'f:spec': { ... } }` becomes `owns: ['spec']`.
  */
 function reducedManagedField(entry: unknown): ManagedField | undefined {
@@ -74,7 +74,7 @@ function reducedManagedField(entry: unknown): ManagedField | undefined {
 }
 
 /**
- * Removes nulls, which mean the same as absent members in the API. Removes credentials from every string. Changes the
+ * Removes nulls, which mean the same as absent fields in the API. Removes credentials from every string. Changes the
  * value itself, and returns it or its replacement.
  *
  * @param depth how many objects and lists are around the value
@@ -102,18 +102,18 @@ export function tidy(
     : tidyObject(value as Json, depth, redaction, hidden);
 }
 
-/** Removes nulls and credentials from the members of an object. */
+/** Removes nulls and credentials from the fields of an object. */
 function tidyObject(object: Json, depth: number, redaction: Redaction, hidden: HiddenParts | undefined): Json {
   let hasNulls = false;
   for (const key of Object.keys(object)) {
-    const member = object[key];
-    if (typeof member === 'string') {
-      const safe = safeText(object, key, member, redaction);
-      if (safe !== member) object[key] = safe;
-    } else if (member === null || member === undefined) hasNulls = true;
-    else if (typeof member === 'object') {
-      const isMap = maps.has(key) && isObject(member);
-      const tidied = tidy(member, depth + 1, key, redactionBelow(key, isMap, redaction), hidden);
+    const field = object[key];
+    if (typeof field === 'string') {
+      const safe = safeText(object, key, field, redaction);
+      if (safe !== field) object[key] = safe;
+    } else if (field === null || field === undefined) hasNulls = true;
+    else if (typeof field === 'object') {
+      const isMap = maps.has(key) && isObject(field);
+      const tidied = tidy(field, depth + 1, key, redactionBelow(key, isMap, redaction), hidden);
       object[key] = isMap ? Object.assign(emptyMap(), tidied) : tidied;
     }
   }
@@ -122,7 +122,7 @@ function tidyObject(object: Json, depth: number, redaction: Redaction, hidden: H
 
 /** Copies an object without its nulls. After `delete`, an object would take three times the memory. */
 const withoutNulls = (object: Json): Json =>
-  Object.fromEntries(Object.entries(object).filter(([, member]) => member !== null && member !== undefined));
+  Object.fromEntries(Object.entries(object).filter(([, field]) => field !== null && field !== undefined));
 
 /** Removes nulls and credentials from the items of a list. `key` is the key of the list. */
 function tidyList(
@@ -161,7 +161,7 @@ export function shared(value: Json, pool: Pool): object {
     // JSON does not show whether an object has a prototype. Maps such as labels have none.
     key = `${Object.getPrototypeOf(value) === null ? 'map' : 'object'} ${JSON.stringify(value)}`;
   } catch {
-    // The part has a hidden member, which JSON.stringify cannot read. Such a part is not shared.
+    // The part has a hidden field, which JSON.stringify cannot read. Such a part is not shared.
     return value;
   }
   const known = pool.get(key);

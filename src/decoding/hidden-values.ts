@@ -25,14 +25,14 @@ export function toRecordedJson(object: unknown, keeps: ReadonlySet<string>): str
 /** A copy of the value with a mark for each hidden value. */
 function withMarks(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return Array.from({ length: value.length }, (_, i) => memberWithMarks(value, i));
+  if (Array.isArray(value)) return Array.from({ length: value.length }, (_, i) => fieldWithMarks(value, i));
   return Object.fromEntries(
-    Object.keys(value).map(key => [likeMark.test(key) ? `$${key}` : key, memberWithMarks(value, key)]),
+    Object.keys(value).map(key => [likeMark.test(key) ? `$${key}` : key, fieldWithMarks(value, key)]),
   );
 }
 
-/** A member of an object or list. If the member is hidden, reading it throws, and the result is a mark. */
-function memberWithMarks(parent: object, key: string | number): unknown {
+/** A field of an object or list. If the field is hidden, reading it throws, and the result is a mark. */
+function fieldWithMarks(parent: object, key: string | number): unknown {
   try {
     return withMarks((parent as Record<string | number, unknown>)[key]);
   } catch (error) {
@@ -49,6 +49,6 @@ export const fromRecordedJson = (text: string): unknown =>
     if (reason === 'masked' || reason === 'dropped') return new Hidden(reason);
     if (!Object.keys(value).some(key => likeMarkInRecording.test(key))) return value;
     return Object.fromEntries(
-      Object.entries(value).map(([key, member]) => [likeMarkInRecording.test(key) ? key.slice(1) : key, member]),
+      Object.entries(value).map(([key, field]) => [likeMarkInRecording.test(key) ? key.slice(1) : key, field]),
     );
   });

@@ -4,7 +4,7 @@ import type { Gap } from '../results/gap.ts';
 import { addressesInVariable } from './addresses-in-variable.ts';
 import { Hidden } from './hidden-values.ts';
 
-type Json = { [member: string]: unknown };
+type Json = { [field: string]: unknown };
 
 export const isObject = (value: unknown): value is Json =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -36,7 +36,7 @@ export function hiddenPathsOf(resource: AnyResource): readonly HiddenPath[] {
 
 /**
  * Splits a path such as `spec.containers[].env[].value`, `data.*` or `data["config.conf"]`. `[]` stands for every item
- * of a list, and `*` for every member of an object.
+ * of a list, and `*` for every field of an object.
  */
 export const segments = (path: string): readonly string[] =>
   [...path.matchAll(/\["([^"]+)"\]|(\[\])|([^.[\]]+)/g)].map(
@@ -45,7 +45,7 @@ export const segments = (path: string): readonly string[] =>
 
 /** The hidden values of one object. */
 export interface HiddenParts {
-  /** Parts of the object with a hidden member, whose getter throws. Members of all other parts can be read directly. */
+  /** Parts of the object with a hidden field, whose getter throws. Fields of all other parts can be read directly. */
   readonly holders: Set<object>;
   /** The object comes from a recording that marks hidden values. */
   hasMarks: boolean;
@@ -64,7 +64,7 @@ interface Hiding {
  * Replaces the values at a path by getters that throw a `GapError`. The path can lead to many values:
  * `spec.containers[].env[].value`. The function calls itself for each object on the way.
  *
- * @param position the index of the segment that names a member of `object`
+ * @param position the index of the segment that names a field of `object`
  * @param trail the path from the whole object to `object`: `spec.containers[]`
  */
 export function hide(
@@ -83,12 +83,12 @@ export function hide(
   const isLast = position + 1 >= path.length;
   for (const key of segment === '*' ? Object.keys(object) : [segment]) {
     if (!Object.hasOwn(object, key)) continue;
-    const place = placeOf(trail, key);
-    const member = valueOf(object, key);
+    const fieldPath = joinPath(trail, key);
+    const field = valueOf(object, key);
     if (isLast) {
-      hideMember(how, object, key, member, place);
+      hideField(how, object, key, field, fieldPath);
       how.hidden.holders.add(object);
-    } else if (typeof member === 'object' && member !== null) hide(how, member as Json, path, position + 1, place);
+    } else if (typeof field === 'object' && field !== null) hide(how, field as Json, path, position + 1, fieldPath);
   }
 }
 
@@ -102,35 +102,35 @@ export function hideMarked(
   trail = '',
 ): void {
   for (const key of Object.keys(object)) {
-    const member = valueOf(object, key);
-    if (typeof member !== 'object' || member === null) continue;
-    const place = Array.isArray(object) ? `${trail}[]` : placeOf(trail, key);
-    if (member instanceof Hidden) {
-      const get = getterOf({ resource: how.resource, reason: member.reason }, place);
+    const field = valueOf(object, key);
+    if (typeof field !== 'object' || field === null) continue;
+    const fieldPath = Array.isArray(object) ? `${trail}[]` : joinPath(trail, key);
+    if (field instanceof Hidden) {
+      const get = getterOf({ resource: how.resource, reason: field.reason }, fieldPath);
       Object.defineProperty(object, key, { get, enumerable: true, configurable: true });
       how.hidden.holders.add(object);
-    } else hideMarked(how, member as Json, place);
+    } else hideMarked(how, field as Json, fieldPath);
   }
 }
 
 /** Hides one value. If `keeps` names the value, it stays readable for the checks that declare it. */
-export function hideMember(how: Hiding, object: Json, key: string, value: unknown, place: string): void {
-  if (place.endsWith('.env[].value')) {
+export function hideField(how: Hiding, object: Json, key: string, value: unknown, fieldPath: string): void {
+  if (fieldPath.endsWith('.env[].value')) {
     const addresses = addressesInVariable(object['name'], value);
     if (addresses.length > 0) object['addresses'] = Object.freeze(addresses);
   }
-  const throwGapHere = getterOf(how, place);
-  const name = how.owner && `${how.owner} ${place}`;
+  const throwGapHere = getterOf(how, fieldPath);
+  const name = how.owner && `${how.owner} ${fieldPath}`;
   const isReadable = how.keeps.has(name) && !(value instanceof Hidden);
   const get = isReadable ? () => (isKept(name) ? value : throwGapHere()) : throwGapHere;
   Object.defineProperty(object, key, { get, enumerable: true, configurable: true });
 }
 
-/** Reads a member without calling its getter, because the getter of a hidden member throws. */
+/** Reads a field without calling its getter, because the getter of a hidden field throws. */
 export const valueOf = (object: object, key: string): unknown => Object.getOwnPropertyDescriptor(object, key)?.value;
 
-/** The path of a member: `data.Corefile`, or `data["config.conf"]` if the key contains a dot or a slash. */
-export function placeOf(trail: string, key: string): string {
+/** The path of a field: `data.Corefile`, or `data["config.conf"]` if the key contains a dot or a slash. */
+export function joinPath(trail: string, key: string): string {
   if (/[./]/.test(key)) return `${trail}["${key}"]`;
   return trail === '' ? key : `${trail}.${key}`;
 }

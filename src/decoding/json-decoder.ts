@@ -5,9 +5,9 @@ import { hiddenPathsOf } from './hiding.ts';
 import { afterValue, scalarOf } from './json-text.ts';
 import { fieldNamesAt } from './managed-fields.ts';
 import { ObjectRules } from './object-rules.ts';
-import { mostPositions, type PageBytes, Part, type PartPlace, type PartShape } from './part.ts';
+import { maxPositions, type PageBytes, Part, type PartPlace, type PartShape } from './part.ts';
 
-type Json = { [member: string]: unknown };
+type Json = { [field: string]: unknown };
 
 const [quote, colon, comma, openObject, closeObject, openList, closeList, firstOfNull] = Buffer.from('":,{}[]n');
 
@@ -18,16 +18,16 @@ class NeedsPlainDecoder extends Error {
 
 /** The most levels of an object. `decode` reads or refuses deeper objects. */
 const deepest = 100;
-/** With more members, people choose the names, and each name would take memory for nothing. */
-const mostMembers = 300;
+/** With more fields, people choose the names, and each name would take memory for nothing. */
+const maxFields = 300;
 
-/** A member at one place of all objects of a list, or an item of a list there. */
+/** A field at one path of all objects of a list, or an item of a list there. */
 class JsonPart extends Part {
   /** `"nodeName":` */
   readonly key: Buffer;
-  /** The members of the value by their names, if the value is an object. */
-  readonly members = new Map<string, JsonPart>();
-  /** The members of the last object, in its order. */
+  /** The fields of the value by their names, if the value is an object. */
+  readonly fields = new Map<string, JsonPart>();
+  /** The fields of the last object, in its order. */
   readonly order: JsonPart[] = [];
   readonly #items: JsonPart[] = [];
   #asList: JsonPart | undefined = undefined;
@@ -46,7 +46,7 @@ class JsonPart extends Part {
     return this.place.path === 'metadata.managedFields[]';
   }
 
-  /** The same place with other rules, for a value that is a list. */
+  /** The same path with other rules, for a value that is a list. */
   get asList(): JsonPart {
     if (this.#shape === 'item') return this;
     this.#asList ??= new JsonPart(this.name, 'list', this.#around);
@@ -54,19 +54,19 @@ class JsonPart extends Part {
   }
 
   item(position: number): JsonPart {
-    const index = Math.min(position, mostPositions);
+    const index = Math.min(position, maxPositions);
     this.#items[index] ??= new JsonPart(this.name, 'item', this.placeOfItems);
     return this.#items[index] as JsonPart;
   }
 
-  member(name: string): JsonPart {
-    let member = this.members.get(name);
-    if (!member) {
-      if (this.members.size >= mostMembers || name === '__proto__') throw new NeedsPlainDecoder();
-      member = new JsonPart(name, 'one', this.place);
-      this.members.set(name, member);
+  field(name: string): JsonPart {
+    let field = this.fields.get(name);
+    if (!field) {
+      if (this.fields.size >= maxFields || name === '__proto__') throw new NeedsPlainDecoder();
+      field = new JsonPart(name, 'one', this.place);
+      this.fields.set(name, field);
     }
-    return member;
+    return field;
   }
 }
 
@@ -123,11 +123,11 @@ export class JsonDecoder {
     return { object: Object.freeze(object) as unknown as AnyObject, end: this.#at };
   }
 
-  /** Reads a value, unless its bytes are those of the last value at this place. */
-  #value(member: JsonPart): unknown {
+  /** Reads a value, unless its bytes are those of the last value at this path. */
+  #value(field: JsonPart): unknown {
     const { bytes } = this.#page;
     const start = this.#at;
-    const part = bytes[start] === openList ? member.asList : member;
+    const part = bytes[start] === openList ? field.asList : field;
     const end = start + part.lengthIn(this.#page);
     if (end > start && isEndOfValue(bytes[end]) && part.isAt(this.#page, start)) {
       this.#at = end;
@@ -180,7 +180,7 @@ export class JsonDecoder {
   #object(part: JsonPart): Json {
     const { bytes } = this.#page;
     const object: Json = {};
-    /** Members whose redaction depends on a name beside them, which can come later. */
+    /** Fields whose redaction depends on a name beside them, which can come later. */
     const named: JsonPart[] = [];
     this.#at++;
     if (bytes[this.#at] === closeObject) {
@@ -188,24 +188,24 @@ export class JsonDecoder {
       return object;
     }
     for (let i = 0; ; i++) {
-      const member = this.#member(part, i);
-      const value = this.#value(member);
-      // Null means the same as an absent member.
+      const field = this.#field(part, i);
+      const value = this.#value(field);
+      // Null means the same as an absent field.
       if (value !== null) {
-        if (member.isNamed) named.push(member);
-        if (member.isNamed) object[member.name] = value;
-        else this.#rules.setMember(object, member, value);
+        if (field.isNamed) named.push(field);
+        if (field.isNamed) object[field.name] = value;
+        else this.#rules.setField(object, field, value);
       }
       const next = bytes[this.#at++];
       if (next === closeObject) break;
       if (next !== comma) throw new NeedsPlainDecoder();
     }
-    for (const member of named) this.#rules.setMember(object, member, object[member.name]);
+    for (const field of named) this.#rules.setField(object, field, object[field.name]);
     return object;
   }
 
-  /** Reads the name of the member number `i`. Most objects have the members of the object before, in the same order. */
-  #member(part: JsonPart, i: number): JsonPart {
+  /** Reads the name of the field number `i`. Most objects have the fields of the object before, in the same order. */
+  #field(part: JsonPart, i: number): JsonPart {
     const { bytes } = this.#page;
     const start = this.#at;
     const expected = part.order[i];
@@ -216,9 +216,9 @@ export class JsonDecoder {
     if (bytes[start] !== quote) throw new NeedsPlainDecoder();
     const name = String(scalarOf(bytes, start, this.#skip()));
     if (bytes[this.#at++] !== colon) throw new NeedsPlainDecoder();
-    const member = part.member(name);
-    part.order[i] = member;
-    return member;
+    const field = part.field(name);
+    part.order[i] = field;
+    return field;
   }
 
   #list(part: JsonPart): readonly unknown[] {

@@ -1,6 +1,6 @@
 import { redactMember } from '../redaction/redact-member.ts';
 
-/** Members whose keys people choose. They get no prototype, so that `labels.constructor` is a label and no function. */
+/** Fields whose keys people choose. They get no prototype, so that `labels.constructor` is a label, not a function. */
 export const maps = new Set([
   'labels',
   'annotations',
@@ -14,7 +14,7 @@ export const maps = new Set([
   'limits',
 ]);
 
-/** Members whose values checks compare, such as labels and selectors. Redaction does not change these values. */
+/** Fields whose values checks compare, such as labels and selectors. Redaction does not change these values. */
 const compared = new Set([
   'labels',
   'matchLabels',
@@ -33,7 +33,7 @@ const compared = new Set([
   'limits',
 ]);
 
-/** Members that are often equal in thousands of objects. Equal members are kept in memory once. */
+/** Fields that are often equal in thousands of objects. Equal fields are kept in memory once. */
 export const common = new Set([
   'labels',
   'matchLabels',
@@ -46,7 +46,7 @@ export const common = new Set([
   'ports',
 ]);
 
-type Json = { [member: string]: unknown };
+type Json = { [field: string]: unknown };
 
 /**
  * How to redact the strings of an object. `by-key`: by their text and their key, which the API defines. `by-free-key`:
@@ -55,8 +55,8 @@ type Json = { [member: string]: unknown };
 export type Redaction = 'by-key' | 'by-free-key' | 'none';
 
 /**
- * How to redact the strings in the member `key`. `above` says how to redact the strings beside this member. `isMap`:
- * the member is an object whose keys people choose.
+ * How to redact the strings in the field `key`. `above` says how to redact the strings beside this field. `isMap`:
+ * the field is an object whose keys people choose.
  */
 export function redactionBelow(key: string, isMap: boolean, above: Redaction): Redaction {
   // Checks compare the `selector` of a Service. In a ConfigMap, a key `selector` means nothing, because people chose
@@ -72,7 +72,7 @@ export function safeText(object: Json, key: string, text: string, redaction: Red
   return redactMember(name, text, redaction === 'by-free-key');
 }
 
-/** The name that belongs to the member `value`: `DB_PASSWORD` in `{ name: 'DB_PASSWORD', value: 'x' }`. */
+/** The name that belongs to the field `value`: `DB_PASSWORD` in `{ name: 'DB_PASSWORD', value: 'x' }`. */
 function nameOfValue({ name, key }: Json): string | undefined {
   if (typeof name === 'string') return name;
   return typeof key === 'string' ? key : undefined;
@@ -80,6 +80,6 @@ function nameOfValue({ name, key }: Json): string | undefined {
 
 /**
  * An object without a prototype, for keys that people choose. An object of `Object.create(null)` would take six times the
- * memory, and reading its members four times the time.
+ * memory, and reading its fields four times the time.
  */
 export const emptyMap = (): Json => Object.setPrototypeOf({}, null);

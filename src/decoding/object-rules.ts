@@ -2,11 +2,11 @@ import { type AnyResource, kindOf } from '../resources/resource.ts';
 import { formatRef, toRef } from '../resources/to-ref.ts';
 import type { Metadata } from '../resources/wire.ts';
 import { freeze, type Pool, shared, tidy } from './decode.ts';
-import { type HiddenPath, hideMember, placeOf } from './hiding.ts';
+import { type HiddenPath, hideField, joinPath } from './hiding.ts';
 import { emptyMap, safeText } from './member-rules.ts';
 import type { Part } from './part.ts';
 
-type Json = { [member: string]: unknown };
+type Json = { [field: string]: unknown };
 
 /** Applies the rules of `decode` to the parts of objects, one by one. */
 export class ObjectRules {
@@ -41,8 +41,8 @@ export class ObjectRules {
     return safe;
   }
 
-  /** Sets a member of an object, after all members before it. */
-  setMember(object: Json, part: Part, value: unknown): void {
+  /** Sets a field of an object, after all fields before it. */
+  setField(object: Json, part: Part, value: unknown): void {
     const { name, hides } = part;
     object[name] = part.isNamed && typeof value === 'string' ? safeText(object, name, value, part.redaction) : value;
     if (hides) this.#hide(object, name, part.place.path, hides);
@@ -56,7 +56,7 @@ export class ObjectRules {
     for (const value of Object.values(map)) if (typeof value === 'object' && value !== null) freeze(value as Json);
     for (const { path: steps, reason } of hidden)
       for (const key of steps[0] === '*' ? Object.keys(map) : steps.slice(0, 1))
-        if (Object.hasOwn(map, key)) this.#hide(map, key, placeOf(path, key), reason);
+        if (Object.hasOwn(map, key)) this.#hide(map, key, joinPath(path, key), reason);
     return Object.freeze(map);
   }
 
@@ -68,6 +68,6 @@ export class ObjectRules {
 
   #hide(object: Json, key: string, path: string, reason: HiddenPath['reason']): void {
     const how = { resource: this.#resource, reason, owner: this.owner, keeps: this.#keeps };
-    hideMember(how, object, key, object[key], path);
+    hideField(how, object, key, object[key], path);
   }
 }

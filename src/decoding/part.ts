@@ -1,4 +1,4 @@
-import { type HiddenPath, placeOf } from './hiding.ts';
+import { type HiddenPath, joinPath } from './hiding.ts';
 import { common, maps, type Redaction, redactionBelow } from './member-rules.ts';
 
 /** Where values are in an object, and the rules that follow from that. */
@@ -17,17 +17,17 @@ export interface PageBytes {
 }
 
 /** An item of a list is compared with the item at the same position of the last list, up to this position. */
-export const mostPositions = 16;
+export const maxPositions = 16;
 
 /** The shape of a part: a list, an item of a list, or anything else. */
 export type PartShape = 'one' | 'list' | 'item';
 
 /**
- * A member at one place of all objects of a list, such as `spec.nodeName`, or an item of a list there. Keeps the last value
- * that was decoded there, with the place of its bytes.
+ * A field at one path of all objects of a list, such as `spec.nodeName`, or an item of a list there. Keeps the last value
+ * that was decoded there, with the position of its bytes.
  */
 export class Part {
-  /** The name of the member. An item has the name of its list. */
+  /** The name of the field. An item has the name of its list. */
   readonly name: string;
   readonly place: PartPlace;
   /** How to redact the value if it is a text. */
@@ -95,15 +95,15 @@ export class Part {
 }
 
 function below(around: PartPlace, name: string, isList: boolean): PartPlace {
-  // The members of a protobuf field without a name belong to the object around the field.
+  // The fields of a protobuf field without a name belong to the object around the field.
   if (name === '') return around;
   return {
-    path: placeOf(around.path, name),
+    path: joinPath(around.path, name),
     redaction: redactionBelow(name, maps.has(name) && !isList, around.redaction),
     hidden: hiddenBelow(around.hidden, name),
   };
 }
 
-/** The hidden paths below a member, or below the items of a list (`[]`). */
+/** The hidden paths below a field, or below the items of a list (`[]`). */
 const hiddenBelow = (hidden: readonly HiddenPath[], step: string): readonly HiddenPath[] =>
   hidden.flatMap(({ path, reason }) => (path[0] === step || path[0] === '*' ? [{ path: path.slice(1), reason }] : []));

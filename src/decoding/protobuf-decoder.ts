@@ -82,12 +82,12 @@ export class ProtobufDecoder {
       if (value === undefined || (isEmpty && part.isLeftOutIfEmpty)) continue;
       // A field without a name stands for its own fields.
       if (part.name === '') Object.assign(object, value);
-      else this.#rules.setMember(object, part, value);
+      else this.#rules.setField(object, part, value);
     }
     return object;
   }
 
-  /** Reads a value, unless its bytes are those of the last value at this place. */
+  /** Reads a value, unless its bytes are those of the last value at this path. */
   #value(part: ProtobufPart, tag: number): unknown {
     const reader = this.#reader;
     if ((tag & 7) === 0) return part.type === 'bool' ? reader.varint() !== 0 : reader.int();

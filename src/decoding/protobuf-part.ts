@@ -1,8 +1,8 @@
-import { mostPositions, Part, type PartPlace, type PartShape } from './part.ts';
+import { maxPositions, Part, type PartPlace, type PartShape } from './part.ts';
 import { type Field, fieldsOf } from './protobuf-schema.ts';
 import { RecentValues } from './recent-values.ts';
 
-/** The fields of a message at one place. */
+/** The fields of a message at one path. */
 export interface ProtobufMembers {
   /** All members, in the order of JSON. */
   readonly all: readonly ProtobufPart[];
@@ -21,7 +21,7 @@ function createConstructor(): ProtobufMembers['PlainObject'] {
   return PlainObject;
 }
 
-/** A field of a message at one place of an object. */
+/** A field of a message at one path of an object. */
 export class ProtobufPart extends Part {
   readonly type: string;
   readonly shape: Field['shape'];
@@ -58,7 +58,7 @@ export class ProtobufPart extends Part {
 
   /** The item at a position of the value, which is a list. */
   item(position: number): ProtobufPart {
-    const index = Math.min(position, mostPositions);
+    const index = Math.min(position, maxPositions);
     this.#items[index] ??= this.#createItem();
     return this.#items[index] as ProtobufPart;
   }

@@ -114,19 +114,19 @@ const longestShared = 64;
 
 function textOf(bytes: Buffer, start: number, end: number): string {
   if (end - start > longestShared) return bytes.toString('utf8', start, end);
-  let place = end - start;
+  let index = end - start;
   let allBits = 0;
   for (let i = start; i < end; i++) {
     const byte = bytes[i] as number;
-    place = (place * 31 + byte) | 0;
+    index = (index * 31 + byte) | 0;
     allBits |= byte;
   }
   if (allBits > 127) return bytes.toString('utf8', start, end);
-  place &= texts.length - 1;
-  const known = texts[place];
+  index &= texts.length - 1;
+  const known = texts[index];
   if (known !== undefined && isEqual(known, bytes, start, end)) return known;
   const text = bytes.toString('latin1', start, end);
-  texts[place] = text;
+  texts[index] = text;
   return text;
 }
 

@@ -30,7 +30,7 @@ export function readPage(json: Buffer): Page | null {
   return JSON.parse(json.toString('utf8'));
 }
 
-/** Parses the text before the items. Undefined if the text is no beginning of a page. */
+/** Parses the text before the items. Undefined if the text is not the beginning of a page. */
 function parseHead(text: string): Page | undefined {
   try {
     return JSON.parse(`${text}"items":[]}`);

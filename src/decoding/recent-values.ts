@@ -2,17 +2,17 @@ import type { PageBytes } from './part.ts';
 
 /** Values of this size in bytes are kept. Longer values are rarely equal, and shorter values take no memory. */
 const [shortest, longest] = [4, 64];
-const mostKept = 64;
+const maxKept = 64;
 
 /**
- * Short values that were decoded at one place of a page, by a number that follows from their bytes. Many Pods became Ready
+ * Short values that were decoded at one path of a page, by a number that follows from their bytes. Many Pods became Ready
  * at the same time as another Pod, but not as the Pod before.
  */
 export class RecentValues {
   #page = -1;
-  readonly #starts = new Int32Array(mostKept);
-  readonly #ends = new Int32Array(mostKept);
-  readonly #values: unknown[] = Array.from({ length: mostKept });
+  readonly #starts = new Int32Array(maxKept);
+  readonly #ends = new Int32Array(maxKept);
+  readonly #values: unknown[] = Array.from({ length: maxKept });
 
   /** Returns the value with the bytes from `start` to `end`. Undefined: the value is not kept. */
   find({ bytes, number }: PageBytes, start: number, end: number): unknown {
@@ -45,5 +45,5 @@ export class RecentValues {
 function indexOf(bytes: Buffer, start: number, end: number): number {
   let hash = 0;
   for (let i = start; i < end; i++) hash = (hash * 31 + (bytes[i] as number)) | 0;
-  return hash & (mostKept - 1);
+  return hash & (maxKept - 1);
 }

@@ -7,7 +7,7 @@ import { objectIn } from './object-in.ts';
 import { wellFormed } from './well-formed.ts';
 
 /** The highest number of events that are read for one object. More events would add no information. */
-const mostEvents = 500;
+const maxEvents = 500;
 
 /**
  * The events of one object. The server keeps events for an hour by default. Events about objects without a namespace,
@@ -24,12 +24,12 @@ export const EventsOf = defineDocument<Ref, readonly Event[]>()({
   request: ({ kind, namespace = 'default', name }) =>
     `/api/v1/namespaces/${encodeURIComponent(wellFormed(namespace))}/events?${new URLSearchParams({
       fieldSelector: `involvedObject.kind=${kind},involvedObject.name=${name}`,
-      limit: String(mostEvents),
+      limit: String(maxEvents),
     })}`,
   decode: ({ json }, unseen) => {
     const { items, metadata = {} } = objectIn(json) as { items?: unknown; metadata?: { continue?: string } };
     if (!Array.isArray(items)) throw new Malformed('items is not an array');
-    if (metadata.continue) return unseen('truncated', `there are more than ${mostEvents} events`);
+    if (metadata.continue) return unseen('truncated', `there are more than ${maxEvents} events`);
     return items as readonly Event[];
   },
 });

@@ -2,7 +2,6 @@ import { defineDocument } from './document.ts';
 import { kubeletRequest, type NodeKey } from './kubelet-request.ts';
 import { messageIn } from './object-in.ts';
 
-/** The health of kube-proxy on a Node. */
 export interface KubeProxyHealth {
   /** `refused`: nothing listens on the port. */
   readonly state: 'healthy' | 'unhealthy' | 'refused';

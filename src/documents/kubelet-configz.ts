@@ -3,7 +3,7 @@ import { defineDocument } from './document.ts';
 import { kubeletRequest, type NodeKey } from './kubelet-request.ts';
 import { objectIn } from './object-in.ts';
 
-/** The parts of KubeletConfiguration that checks use. Every member can be missing. */
+/** The parts of KubeletConfiguration that checks use. Every field can be missing. */
 export type KubeletConfiguration = Wire<{
   clusterDNS: string[];
   clusterDomain: string;

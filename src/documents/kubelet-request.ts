@@ -8,7 +8,7 @@ export interface NodeKey {
 }
 
 /**
- * The members that all documents of a kubelet share. The API server passes the request on to the kubelet. RBAC needs
+ * The fields that all documents of a kubelet share. The API server passes the request on to the kubelet. RBAC needs
  * the subresource nodes/proxy for every path. Only the kubelet itself distinguishes nodes/configz, nodes/healthz and
  * nodes/stats.
  * https://kubernetes.io/docs/reference/access-authn-authz/kubelet-authn-authz/

@@ -9,7 +9,7 @@ export interface MetricValue {
 }
 
 /**
- * The members that all documents with metrics share. Servers have thousands of metrics, so only lines that match one of
+ * The fields that all documents with metrics share. Servers have thousands of metrics, so only lines that match one of
  * these patterns are kept.
  * https://github.com/prometheus/docs/blob/main/docs/instrumenting/exposition_formats.md
  */

@@ -7,7 +7,7 @@ import type { Expectation } from './probe-task.ts';
 /** The port on which these Pods answer each other, and the port of their Services. */
 export const probePort = 8080;
 
-/** A place in the cluster from which a run tests the network. */
+/** An origin in the cluster from which a run tests the network. */
 export interface ProbePlace {
   readonly node: string;
   /** The address of the Pod that tests. */
@@ -16,7 +16,7 @@ export interface ProbePlace {
   readonly service?: string;
 }
 
-/** The places of a run, and why other Nodes of the sample have none. */
+/** The origins of a run, and why other Nodes of the sample have none. */
 export interface ProbePlaces {
   readonly places: readonly ProbePlace[];
   readonly failed: readonly { readonly node: string; readonly reason: string }[];
@@ -24,7 +24,7 @@ export interface ProbePlaces {
   readonly nodes: number;
 }
 
-/** The members that all documents of this file share. */
+/** The fields that all documents of this file share. */
 const probe = {
   capability: 'probe' as const,
   format: 'json' as const,
@@ -51,9 +51,9 @@ export const ProbePlaces = defineDocument<Record<never, never>, ProbePlaces>()({
   },
 });
 
-/** A connection from one place to an address. */
+/** A connection from one origin to an address. */
 export interface ConnectionKey {
-  /** The Node of the place. */
+  /** The Node of the origin. */
   readonly from: string;
   readonly host: string;
   readonly port: number;
@@ -88,7 +88,7 @@ export interface Lookup {
   readonly failures: readonly string[];
 }
 
-/** A lookup of a name from one place. */
+/** A lookup of a name from one origin. */
 export interface LookupKey {
   readonly from: string;
   readonly name: string;

@@ -46,7 +46,7 @@ export interface KubeletCertificate {
   readonly isTrusted?: boolean;
 }
 
-/** The output of the commands. A member is absent if its command found nothing. */
+/** The output of the commands. A field is absent if its command found nothing. */
 export type NodeSettings = {
   readonly [N in Exclude<keyof typeof nodeCommands, 'authority' | 'kubeletCertificate'>]?: string;
 } & { readonly certificate?: KubeletCertificate };
@@ -109,10 +109,10 @@ function certificateOf(pem: string, authority: string | undefined): KubeletCerti
   try {
     const certificate = new X509Certificate(pem);
     const { subject, issuer } = certificate;
-    const memberOf = (name: string): string => new RegExp(`^${name}=(.*)$`, 'm').exec(subject)?.[1] ?? '';
+    const fieldOf = (name: string): string => new RegExp(`^${name}=(.*)$`, 'm').exec(subject)?.[1] ?? '';
     return {
-      name: memberOf('CN'),
-      organization: memberOf('O'),
+      name: fieldOf('CN'),
+      organization: fieldOf('O'),
       issuer: issuer.replaceAll('\n', ', '),
       ...(authority && { isTrusted: certificate.verify(new X509Certificate(authority).publicKey) }),
     };

@@ -1,15 +1,15 @@
 import { Malformed } from '../resources/malformed.ts';
 
 /**
- * Checks that a JSON value is an object, and returns the value. With `member`, does the same for this member of the
+ * Checks that a JSON value is an object, and returns the value. With `field`, does the same for this field of the
  * value.
  *
  * @throws Malformed
  */
-export function objectIn(json: unknown, member?: string): object {
-  const found = member === undefined ? json : (json as Record<string, unknown> | undefined)?.[member];
+export function objectIn(json: unknown, field?: string): object {
+  const found = field === undefined ? json : (json as Record<string, unknown> | undefined)?.[field];
   if (typeof found !== 'object' || found === null || Array.isArray(found))
-    throw new Malformed(`expected an object${member === undefined ? '' : ` under ${member}`}`);
+    throw new Malformed(`expected an object${field === undefined ? '' : ` under ${field}`}`);
   return found;
 }
 

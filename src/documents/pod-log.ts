@@ -2,7 +2,6 @@ import { defineDocument, type Unseen } from './document.ts';
 import { hidden } from './hidden.ts';
 import { wellFormed } from './well-formed.ts';
 
-/** The key of the log of a container. */
 export interface PodLogKey {
   readonly namespace: string;
   readonly pod: string;
@@ -11,7 +10,6 @@ export interface PodLogKey {
   readonly previous?: boolean;
 }
 
-/** A line of a log. */
 export interface LogLine {
   /** When the container wrote the line (RFC 3339). Undefined: the recording has no times. */
   readonly at: string | undefined;

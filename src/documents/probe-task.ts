@@ -1,4 +1,4 @@
-/** A question to the program that tests the network from one place. */
+/** A question to the program that tests the network from one origin. */
 export type ProbeQuestion =
   | {
       readonly ask: 'connect';

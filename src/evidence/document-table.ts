@@ -28,7 +28,6 @@ export interface Read {
 /** The unique name of a document: `pods/log shop/web-1/app`. */
 export const nameOf = ({ document, key }: DocumentRequest): string => `${document.id} ${document.name(key)}`.trimEnd();
 
-/** A gap over one document. */
 export const documentGap = (want: DocumentRequest, reason: GapReason, detail: string, remedy?: string): Gap => ({
   of: want.document.id,
   ...(want.document.name(want.key) !== '' && { key: want.document.name(want.key) }),
@@ -117,7 +116,7 @@ function decodeAnswer(
   }
 }
 
-/** Freezes a value with all its parts. Calls no getter, because the getter of a hidden member throws. */
+/** Freezes a value with all its parts. Calls no getter, because the getter of a hidden field throws. */
 function freeze(value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;
   for (const key of Object.keys(value)) freeze(Object.getOwnPropertyDescriptor(value, key)?.value);

@@ -21,7 +21,7 @@ interface ReadListener {
 }
 
 /** What a check may read. */
-interface ReadTerms {
+interface ReadOptions {
   /** Ids of resources and documents that the check declares: `apps/v1/Deployment`, `pods/log`. */
   readonly declared: ReadonlySet<string>;
   /** Called if the check reads a document that is not fetched yet. */
@@ -34,18 +34,18 @@ export class ExaminationReads implements ReadListener {
   now: Interval = anytime;
   /** Who listened before `begin`. */
   outer: { readonly listener: ReadListener; readonly observer: GapObserver | undefined } | undefined;
-  readonly terms: GapObserver & ReadTerms;
+  readonly options: GapObserver & ReadOptions;
 
-  constructor(terms: GapObserver & ReadTerms) {
-    this.terms = terms;
+  constructor(options: GapObserver & ReadOptions) {
+    this.options = options;
   }
 
   beforeList({ resource }: Table): void {
-    if (!this.terms.declared.has(resource.id)) throw undeclared(resource);
+    if (!this.options.declared.has(resource.id)) throw undeclared(resource);
   }
 
   beforeDocument({ id }: AnyDocument): void {
-    if (!this.terms.declared.has(id))
+    if (!this.options.declared.has(id))
       throw new UndeclaredRead(`${id} is read and not declared; add it to \`documents\``);
   }
 
@@ -54,7 +54,7 @@ export class ExaminationReads implements ReadListener {
   }
 
   missing(want: DocumentRequest): void {
-    this.terms.wanted(want);
+    this.options.wanted(want);
   }
 }
 
@@ -151,7 +151,7 @@ export class EvidenceReader {
 
   /** From now on, tells `reads` what a check reads, until `end`. */
   begin(reads: ExaminationReads): void {
-    reads.outer = { listener: this.#listener, observer: setObserver(reads.terms) };
+    reads.outer = { listener: this.#listener, observer: setObserver(reads.options) };
     this.#listener = reads;
   }
 

@@ -19,7 +19,7 @@ export interface GapObserver {
 }
 
 /**
- * The observer of the current examination. This is a variable, because getters of hidden members have no parameters and
+ * The observer of the current examination. This is a variable, because getters of hidden fields have no parameters and
  * still have to find the observer.
  */
 let current: GapObserver | undefined;

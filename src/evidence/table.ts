@@ -17,10 +17,10 @@ export interface AnyObject {
 /** Objects by one of their properties. By namespace, the key `shop` leads to all objects of namespace `shop`. */
 type Index = ReadonlyMap<string | undefined, readonly AnyObject[]>;
 
-/** Objects that match some members of a `Where`. */
+/** Objects that match some fields of a `Where`. */
 interface Candidates {
   readonly objects: readonly AnyObject[];
-  /** How many members they match. */
+  /** How many fields they match. */
   readonly satisfies: number;
 }
 
@@ -94,7 +94,7 @@ export class Table {
     return this.#byName.get((this.resource.namespaced && at.namespace) || '')?.get(at.name);
   }
 
-  /** The objects that match all members of `where`. Throws if there is a gap in the namespace. */
+  /** The objects that match all fields of `where`. Throws if there is a gap in the namespace. */
   list(where: Where = {}): readonly AnyObject[] {
     const gap = this.gapIn(where.namespace);
     if (gap) throwGap(gap);
@@ -115,7 +115,7 @@ export class Table {
     return this.#filter(shortest, where);
   }
 
-  /** For members of `where`, finds the objects that match one member. The namespace only counts if there is no other. */
+  /** For fields of `where`, finds the objects that match one field. The namespace only counts if there is no other. */
   #candidates({ namespace, node, owner }: Where, matchLabels: Labels): readonly Candidates[] {
     const found: Candidates[] = [];
     for (const key of Object.keys(matchLabels)) {
@@ -133,7 +133,7 @@ export class Table {
     return found;
   }
 
-  /** Returns those of the objects that match all members of `where`. */
+  /** Returns those of the objects that match all fields of `where`. */
   #filter(objects: readonly AnyObject[], { namespace, node, owner, labels }: Where): readonly AnyObject[] {
     if (namespace === undefined && node === undefined && owner === undefined && !labels) return objects;
     const ownerKey = owner && refKey(owner);

@@ -9,7 +9,7 @@ export class BrokenFile extends Error {
   /** The text of the line. Empty if the error is not in YAML. */
   readonly text: string;
 
-  constructor(reason: string, { line, column }: Place, text = '') {
+  constructor(reason: string, { line, column }: Position, text = '') {
     super(reason);
     this.line = line;
     this.column = column;
@@ -18,13 +18,13 @@ export class BrokenFile extends Error {
 }
 
 /** A position in a text. Lines and columns count from 1. */
-export interface Place {
+export interface Position {
   readonly line: number;
   readonly column: number;
 }
 
 /** Converts an offset in a UTF-8 text to a line and a column. */
-export function placeAt(text: Buffer, offset: number): Place {
+export function positionAt(text: Buffer, offset: number): Position {
   let line = 1;
   let start = 0;
   for (let end = text.indexOf(lineFeed); end >= 0 && end < offset; end = text.indexOf(lineFeed, start)) {

@@ -13,7 +13,7 @@ const longestHead = 64 * 1024;
  * The first documents of a file are parsed one by one, to save memory. A file with more documents than this has small
  * ones. The rest of such a file is parsed at once, because that is faster.
  */
-const mostParsedOneByOne = 1000;
+const maxParsedOneByOne = 1000;
 
 const lineFeed = 0x0a;
 const [comma, openObject] = Buffer.from(',{');
@@ -34,12 +34,11 @@ export class DocumentReader {
   readonly #content = { documents: [] as unknown[], skipped: [] as string[], logs: [] as FileLog[], isGarbled: false };
   /**
    * The part of a document that the reader expects next. `head`: the text before the first item of a List. `items`:
-   * items of the List. `rest`: the text after them, or a whole document that is no List.
+   * items of the List. `rest`: the text after them, or a whole document that is not a List.
    */
   #state: 'head' | 'items' | 'rest' = 'head';
   /** The text that is not parsed yet, without the head of a List. */
   #pieces: Buffer[] = [];
-  /** The length of all pieces. */
   #length = 0;
   /** The next step waits until the pieces have this length together. */
   #neededLength = 0;
@@ -135,7 +134,7 @@ export class DocumentReader {
   /** Parses a JSON document if another document follows. All other text is parsed at the end of the file. */
   #parseDocument(): void {
     const text = Buffer.concat([this.#head, ...this.#pieces]);
-    const isOneByOne = text[0] === openObject && this.#content.documents.length < mostParsedOneByOne;
+    const isOneByOne = text[0] === openObject && this.#content.documents.length < maxParsedOneByOne;
     const end = isOneByOne ? endOfValue(text, 0) : undefined;
     if (isOneByOne && end === undefined) {
       // The document is not complete yet. Doubling the length keeps the number of attempts small.

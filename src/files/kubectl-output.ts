@@ -1,4 +1,4 @@
-import { BrokenFile, placeAt } from './broken-file.ts';
+import { BrokenFile, positionAt } from './broken-file.ts';
 
 /** Lines that kubectl and oc print instead of objects. */
 const errors: readonly RegExp[] = [
@@ -54,7 +54,7 @@ export class KubectlLogs {
     if (mark === 'END' || this.#containers.has(container))
       throw new BrokenFile(
         `the log of container ${container} contains START or END markers of kubectl: record the cluster with --output-directory`,
-        placeAt(text, start),
+        positionAt(text, start),
       );
     this.#containers.add(container);
     const endMark = `==== END logs for container ${container} ====`;
@@ -62,7 +62,7 @@ export class KubectlLogs {
     if (endMarkStart < 0)
       throw new BrokenFile(
         `the file is truncated: the log of container ${container} has no END marker`,
-        placeAt(text, text.length),
+        positionAt(text, text.length),
       );
     const end = endMarkStart + endMark.length;
     this.all.push({ pod, text: text.subarray(start, end) });

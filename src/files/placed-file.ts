@@ -7,7 +7,7 @@ import { readText } from './unpack.ts';
 /** Is this the name of a YAML or JSON file, and not of code? Windows Notepad appends `.txt`. */
 export const isData = (path: string): boolean => /\.(?:ya?ml|json)(?:\.txt)?$/i.test(path);
 
-/** The content of a file, with the place of each value for error messages. */
+/** The content of a file, with the position of each value for error messages. */
 export interface PlacedFile {
   readonly path: string;
   readonly content: unknown;
@@ -26,12 +26,12 @@ export function readPlacedFile(
 ): PlacedFile {
   const text = textOf(path, unreadable);
   const lines = new LineCounter();
-  const placeOf = (offset: number): string => {
+  const positionOf = (offset: number): string => {
     const { line, col } = lines.linePos(offset);
     return `${path}:${line}:${col}`;
   };
   const refused = (offset: number, reason: string): Error =>
-    failure('ERR_CONFIG_SYNTAX', { place: placeOf(offset), reason });
+    failure('ERR_CONFIG_SYNTAX', { place: positionOf(offset), reason });
   const documents = parseAllDocuments(text, { lineCounter: lines, uniqueKeys: true, merge: false });
   for (const { errors } of documents)
     for (const { pos, message } of errors) throw refused(pos[0], message.split(' at line')[0] ?? '');
@@ -46,7 +46,7 @@ export function readPlacedFile(
   return {
     path,
     content: document.toJS({ maxAliasCount: 0 }) ?? {},
-    place: (path, of) => placeOf(offsetOf(document, path, of)),
+    place: (path, of) => positionOf(offsetOf(document, path, of)),
   };
 }
 
@@ -62,7 +62,7 @@ function textOf(path: string, unreadable: 'ERR_CONFIG_UNREADABLE' | 'ERR_WAIVERS
   }
 }
 
-/** Replaces the comments in JSON by spaces, so that error messages still give the right place. */
+/** Replaces the comments in JSON by spaces, so that error messages still give the right position. */
 const withoutComments = (text: string): string =>
   text.replace(/"(?:\\.|[^"\\])*"|\/\/.*|\/\*[\s\S]*?\*\//g, part =>
     part.startsWith('"') ? part : part.replace(/\S/g, ' '),

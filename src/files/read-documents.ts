@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { BrokenFile, lineAt, placeAt } from './broken-file.ts';
+import { BrokenFile, lineAt, positionAt } from './broken-file.ts';
 import { type FileLog, isMessage, KubectlLogs } from './kubectl-output.ts';
 import { afterSpace, readJson } from './read-json.ts';
 import { readYaml } from './read-yaml.ts';
@@ -41,7 +41,7 @@ export function readDocuments(bytes: Buffer): FileContent {
 }
 
 /**
- * YAML can begin with a bracket too: `{kind: Pod}`. If such a text is no JSON, it is parsed as YAML. A longer text than
+ * YAML can begin with a bracket too: `{kind: Pod}`. If such a text is not valid JSON, it is parsed as YAML. A longer text than
  * this, in bytes, is broken JSON.
  */
 const longestYamlInBrackets = 1024 ** 2;
@@ -61,7 +61,7 @@ const byteOrderMark = '\ufeff';
 /** Matches the key at the start of a line: `apiVersion:`. */
 const keyAtStart = /^("[^"]*"|'[^']*'|[\w./-]+) *:(?=\s|$)/;
 
-/** Matches `%YAML 1.2` and `---`. Such a line stands before a document, and is no part of its content. */
+/** Matches `%YAML 1.2` and `---`. Such a line stands before a document, and is not part of its content. */
 const directiveOrStart = /^(?:%.*|---(?:\s+#.*)?)$/;
 
 /** Can JSON begin with these two characters? `{{` begins a template. */
@@ -134,7 +134,7 @@ class Splitter {
   }
 
   /**
-   * Parses JSON and returns the offset after the value. Undefined: the text is no JSON. It then begins a YAML document, and the
+   * Parses JSON and returns the offset after the value. Undefined: the text is not valid JSON. It then begins a YAML document, and the
    * next lines belong to this document.
    */
   #readJson(start: number): number | undefined {
@@ -230,7 +230,7 @@ class Splitter {
     const [tail = {}] = this.#parse(afterItems, end) as readonly object[];
     const repeatedKey = Object.keys(tail).find(key => key in (head ?? {}));
     if (repeatedKey !== undefined)
-      throw new BrokenFile(`${repeatedKey} is a duplicate key`, placeAt(this.#text, afterItems));
+      throw new BrokenFile(`${repeatedKey} is a duplicate key`, positionAt(this.#text, afterItems));
     return [{ ...head, items: this.#parseItems(items, afterItems), ...tail }];
   }
 
@@ -247,7 +247,7 @@ class Splitter {
     return items;
   }
 
-  /** Parses the YAML between two offsets. The place in an error is the place in the whole text. */
+  /** Parses the YAML between two offsets. The position in an error is the position in the whole text. */
   #parse(start: number, end: number): readonly unknown[] {
     try {
       if (end - start >= longestText)
@@ -257,7 +257,7 @@ class Splitter {
       return text.trim() === 'null' ? [null] : readYaml(text);
     } catch (error) {
       if (!(error instanceof BrokenFile)) throw error;
-      const line = placeAt(this.#text, start).line + error.line - 1;
+      const line = positionAt(this.#text, start).line + error.line - 1;
       throw new BrokenFile(error.message, { line, column: error.column }, lineAt(this.#text, line));
     }
   }

@@ -1,5 +1,5 @@
 import { afterValue } from '../decoding/json-text.ts';
-import { BrokenFile, placeAt } from './broken-file.ts';
+import { BrokenFile, positionAt } from './broken-file.ts';
 
 export interface JsonValue {
   readonly value: unknown;
@@ -12,10 +12,10 @@ const [colon, comma, openObject, closeObject, openList, closeList] = Buffer.from
 
 /**
  * Parses the JSON value at `start`. A List can be longer than the longest string of Node (512 MiB), so that
- * `JSON.parse` cannot take it as a whole. The two outer levels (the List and its `items`) are therefore parsed member
- * by member.
+ * `JSON.parse` cannot take it as a whole. The two outer levels (the List and its `items`) are therefore parsed field
+ * by field.
  *
- * @throws BrokenFile if the text is no JSON.
+ * @throws BrokenFile if the text is not valid JSON.
  */
 export function readJson(text: Buffer, start: number, levels = 2): JsonValue {
   if (levels > 0 && text[start] === openList) return readList(text, start, levels - 1);
@@ -25,7 +25,7 @@ export function readJson(text: Buffer, start: number, levels = 2): JsonValue {
 
 function readList(text: Buffer, start: number, levelsBelow: number): JsonValue {
   const items: unknown[] = [];
-  const end = readMembers(text, start, closeList, at => {
+  const end = readFields(text, start, closeList, at => {
     const item = readJson(text, at, levelsBelow);
     items.push(item.value);
     return item.end;
@@ -34,35 +34,35 @@ function readList(text: Buffer, start: number, levelsBelow: number): JsonValue {
 }
 
 function readObject(text: Buffer, start: number, levelsBelow: number): JsonValue {
-  const members: [string, unknown][] = [];
-  const end = readMembers(text, start, closeObject, at => {
+  const fields: [string, unknown][] = [];
+  const end = readFields(text, start, closeObject, at => {
     const name = readAtOnce(text, at);
     const afterName = afterSpace(text, name.end);
     if (typeof name.value !== 'string' || text[afterName] !== colon)
       throw expected(text, afterName, 'a name and a colon');
-    const member = readJson(text, afterSpace(text, afterName + 1), levelsBelow);
-    members.push([name.value, member.value]);
-    return member.end;
+    const field = readJson(text, afterSpace(text, afterName + 1), levelsBelow);
+    fields.push([name.value, field.value]);
+    return field.end;
   });
-  return { value: Object.fromEntries(members), end };
+  return { value: Object.fromEntries(fields), end };
 }
 
 /**
- * Reads the members of an object or list, from the opening bracket at `start` to the bracket `close`.
+ * Reads the fields of an object or list, from the opening bracket at `start` to the bracket `close`.
  *
- * @param readMember gets the offset of a member, and returns the offset after the member
+ * @param readField gets the offset of a field, and returns the offset after the field
  * @returns the offset after the bracket `close`
  */
-function readMembers(
+function readFields(
   text: Buffer,
   start: number,
   close: number | undefined,
-  readMember: (start: number) => number,
+  readField: (start: number) => number,
 ): number {
   let at = afterSpace(text, start + 1);
   if (text[at] === close) return at + 1;
   for (;;) {
-    at = afterSpace(text, readMember(at));
+    at = afterSpace(text, readField(at));
     if (text[at] === close) return at + 1;
     if (text[at] !== comma) throw expected(text, at, 'a comma');
     at = afterSpace(text, at + 1);
@@ -80,11 +80,11 @@ function readAtOnce(text: Buffer, start: number): JsonValue {
   try {
     return { value: JSON.parse(text.toString('utf8', start, end)), end };
   } catch (error) {
-    throw new BrokenFile(`the file is not valid JSON: ${(error as Error).message}`, placeAt(text, start));
+    throw new BrokenFile(`the file is not valid JSON: ${(error as Error).message}`, positionAt(text, start));
   }
 }
 
-/** Returns the offset of the first character from `start` on that is no white space. */
+/** Returns the offset of the first character from `start` on that is not white space. */
 export function afterSpace(text: Buffer, start: number): number {
   let at = start;
   while ((text[at] ?? space + 1) <= space) at++;
@@ -93,8 +93,10 @@ export function afterSpace(text: Buffer, start: number): number {
 
 /** Returns the error for a text that ends within a value. */
 const cutOff = (text: Buffer): BrokenFile =>
-  new BrokenFile('the file is truncated: unexpected end of JSON', placeAt(text, text.length));
+  new BrokenFile('the file is truncated: unexpected end of JSON', positionAt(text, text.length));
 
 /** Returns the error for a text that has something else than `what` at this offset. */
 const expected = (text: Buffer, at: number, what: string): BrokenFile =>
-  at >= text.length ? cutOff(text) : new BrokenFile(`the file is not valid JSON: expected ${what}`, placeAt(text, at));
+  at >= text.length
+    ? cutOff(text)
+    : new BrokenFile(`the file is not valid JSON: expected ${what}`, positionAt(text, at));

@@ -7,7 +7,7 @@ const options = { schema: CORE_SCHEMA, maxDepth: 500 };
 /**
  * Parses all YAML documents of a text, except empty documents.
  *
- * @throws BrokenFile if the text is no YAML, or if it is a template.
+ * @throws BrokenFile if the text is not valid YAML, or if it is a template.
  */
 export function readYaml(text: string): readonly unknown[] {
   try {
@@ -47,7 +47,7 @@ function sizeOf(value: unknown, known: Map<object, number>): number {
   if (size === undefined) {
     // An object that contains itself finds this size, and counts as infinitely large.
     known.set(value, Number.POSITIVE_INFINITY);
-    size = Object.values(value).reduce<number>((sum, member) => sum + sizeOf(member, known), 1);
+    size = Object.values(value).reduce<number>((sum, field) => sum + sizeOf(field, known), 1);
     known.set(value, size);
   }
   return size;

@@ -7,7 +7,7 @@ import type { PlacedFile } from './placed-file.ts';
 /**
  * Validates a file by a JSON Schema. `what` names the file in messages, such as "the configuration".
  *
- * @throws KubefaultError with the place of the first error, what was expected and found, and the nearest valid name.
+ * @throws KubefaultError with the position of the first error, what was expected and found, and the nearest valid name.
  */
 export function validateFile(file: PlacedFile, schema: object, what: string): void {
   // The schema contains options of plugins. If a plugin uses an unknown keyword, `compile` throws, and its author
@@ -43,7 +43,7 @@ const pathOf = ({ instancePath }: ErrorObject): readonly (string | number)[] =>
     .map(part => (/^\d+$/.test(part) ? Number(part) : part));
 
 /**
- * Returns the place of an error in the file, and the reason for the user: `severity is one of low, high, found "hgih"`.
+ * Returns the position of an error in the file, and the reason for the user: `severity must be one of low, high, found "hgih"`.
  */
 function placeAndReason(
   file: PlacedFile,

@@ -17,12 +17,12 @@ export type Destination =
   | { readonly type: 'stream'; readonly stream: NodeJS.WriteStream };
 
 /** The most links that are followed, as in Linux. */
-const mostLinks = 40;
+const maxLinks = 40;
 
 /** Finds out what a path leads to, such as standard output for `/dev/stdout`. Follows links, even to a missing file. */
 export async function destinationOf(path: string): Promise<Destination> {
   let target = path;
-  for (let links = 0; links <= mostLinks; links++) {
+  for (let links = 0; links <= maxLinks; links++) {
     const folder = await realpath(dirname(target));
     target = join(folder, basename(target));
     const isFileDescriptor = folder === '/dev/fd' || /^\/proc\/\d+\/fd$/.test(folder);

@@ -26,7 +26,7 @@ export interface LoadedPlugin extends Plugin {
  * name, the plugin is called `local`.
  * Any other text is the name of a package. Paths and packages are searched from the folder `from`.
  *
- * @throws KubefaultError if the plugin cannot be loaded, or if the module is no plugin.
+ * @throws KubefaultError if the plugin cannot be loaded, or if the module is not a plugin.
  */
 export async function loadPlugin(plugin: PluginName, from: string): Promise<LoadedPlugin> {
   try {
@@ -61,7 +61,7 @@ async function entryOf(folder: string): Promise<string | undefined> {
   return typeof entry === 'string' ? join(folder, entry) : undefined;
 }
 
-/** The members of a package.json that lead to its module. */
+/** The fields of a package.json that lead to its module. */
 interface PackageJson {
   readonly exports?: string | Readonly<Record<string, unknown>>;
   readonly main?: unknown;

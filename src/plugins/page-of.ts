@@ -45,7 +45,7 @@ function readPage({ pages, root }: LoadedPlugin, folderOfCheck: string): string 
     try {
       return readFileSync(join(folder, folderOfCheck, 'README.md'), 'utf8');
     } catch {
-      // A check does not need a page, so a missing file is no error.
+      // A check does not need a page, so a missing file is not an error.
     }
   return undefined;
 }
@@ -61,7 +61,7 @@ function replacePart(page: string, name: string, part: string): string {
   return `${page.slice(0, start)}${part}${page.slice(end + endMarker.length)}`;
 }
 
-/** The headings in the README.md of a check, each with the member of `Guide` that gets the text below the heading. */
+/** The headings in the README.md of a check, each with the field of `Guide` that gets the text below the heading. */
 const sections: Readonly<Record<string, keyof Guide>> = {
   'What breaks, and why nobody notices': 'breaks',
   'How to confirm it by hand': 'confirm',

@@ -54,7 +54,7 @@ const wordsAboutCredentials = new Set(
   ).split(' '),
 );
 
-/** Matches a word that makes a name the name of a digest, which is no credential: `checksum/secret`. */
+/** Matches a word that makes a name the name of a digest, which is not a credential: `checksum/secret`. */
 const digestWord = /^(?:checksum|digest|fingerprint|thumbprint|sha\d*|md5|hash)$/;
 
 /** Matches any other name with a word for credentials in it: `tokenSalt`. */
@@ -62,17 +62,17 @@ const anyCredential = /password|passwd|passphrase|pwd|secret|token|credential|ap
 
 /** Results for names that were seen before. A cluster has few different names. */
 const earlierResults = new Map<string, Naming | undefined>();
-const mostEarlierResults = 10_000;
+const maxEarlierResults = 10_000;
 
 /**
- * Finds out what a name says about its value. The name can belong to a variable, flag, header, option or member, in any
- * spelling: `API_KEY`, `--api-key`, `apiKey`. Undefined: the value is no credential.
+ * Finds out what a name says about its value. The name can belong to a variable, flag, header, option or field, in any
+ * spelling: `API_KEY`, `--api-key`, `apiKey`. Undefined: the value is not a credential.
  */
 export function namingOf(name: string): Naming | undefined {
   const earlier = earlierResults.get(name);
   // An earlier result can be undefined too.
   if (earlier !== undefined || earlierResults.has(name)) return earlier;
-  if (earlierResults.size >= mostEarlierResults) earlierResults.clear();
+  if (earlierResults.size >= maxEarlierResults) earlierResults.clear();
   const naming = classifyName(name);
   // The name is a slice of a text, and would keep the whole text in memory. A copy does not.
   if (name.length <= longestTail) earlierResults.set(Buffer.from(name).toString(), naming);

@@ -5,7 +5,7 @@ import { gitleaksShapes } from './gitleaks-shapes.ts';
  * The patterns of a token: its prefix, and its rest. `at-word-start`: the token counts only at the start of a word,
  * because ordinary words can end in the prefix.
  */
-type Shape = readonly [prefix: string, rest: string, place?: 'at-word-start'];
+type Shape = readonly [prefix: string, rest: string, position?: 'at-word-start'];
 
 /**
  * Tokens with a known prefix, which their issuer chose so that scanners find the tokens. `gitleaksShapes` has most
@@ -96,11 +96,11 @@ const doubtfullyMarked: readonly (readonly [mark: string, token: string])[] = [
 ];
 
 /** The pattern of a whole token. */
-function patternOf([prefix, rest, place]: Shape): string {
+function patternOf([prefix, rest, position]: Shape): string {
   // Matches after the prefix, and looks back at the character before the prefix. This is faster than a test at each
   // character of the text. In JSON, the `n` of an escaped line break (`\n`) can be before a word.
   const atWordStart = `(?:(?<![A-Za-z\\d](?:${prefix}))|(?<=\\\\[nrt](?:${prefix})))`;
-  return `(?:${prefix})${place === 'at-word-start' ? atWordStart : ''}${rest}`;
+  return `(?:${prefix})${position === 'at-word-start' ? atWordStart : ''}${rest}`;
 }
 
 /** Matches texts that are certainly a token. */

@@ -17,7 +17,7 @@ const proseWords = new Set(
   ).split(' '),
 );
 
-/** Matches paths of files. A path says where a credential is, and is no credential. */
+/** Matches paths of files. A path says where a credential is, and is not a credential. */
 const path =
   /^(?:file:\/\/)?\/(?:etc|var|run|tmp|usr|opt|home|root|mnt|srv|proc|dev|sys|secrets?|vault|config|certs?|app|data)(?:\/|$)/;
 /**

@@ -18,7 +18,7 @@ const passwordOptions: Readonly<Record<string, string>> = {
 
 /**
  * Redacts the arguments of a container: `['mysql', '-px']`. A flag and its value can be two arguments: `['--token',
- * 'x']`. Malformed arguments that are no strings stay.
+ * 'x']`. Malformed arguments that are not strings stay.
  */
 export function redactArguments(args: readonly unknown[]): unknown[] {
   const program = typeof args[0] === 'string' ? (args[0].split('/').at(-1) ?? '') : '';

@@ -3,7 +3,7 @@ import { isNoCredential, isObjectName, looksRandom, redacted } from './credentia
 import { redact } from './redact.ts';
 
 /**
- * Members of API objects that always contain names, digests or certificates. Checks compare these values, so they stay.
+ * Fields of API objects that always contain names, digests or certificates. Checks compare these values, so they stay.
  */
 const identifyingKeys = new Set([
   'apiVersion',
@@ -25,7 +25,7 @@ const identifyingKeys = new Set([
 ]);
 
 /**
- * Redacts the value of a member of an API object. The key decides: `password` hides every value, and `name` none.
+ * Redacts the value of a field of an API object. The key decides: `password` hides every value, and `name` none.
  *
  * @param hasFreeKeys - True if people choose the keys, as in annotations and ConfigMaps. A key such as `name` then says
  * nothing about its value.

@@ -9,7 +9,7 @@ const terms =
 const everyTerm = new RegExp(terms, 'gi');
 const anyTerm = new RegExp(terms, 'i');
 
-// The patterns below with the flag `y` match only at one place. See `matchAt`.
+// The patterns below with the flag `y` match only at one position. See `matchAt`.
 
 /** The part of a name that follows a term: `_FILE` in `TOKEN_FILE`. */
 const restOfName = /[\w.-]{0,64}/y;
@@ -71,7 +71,7 @@ interface Span {
   readonly to: number;
 }
 
-/** The place of a value, without its quotes. */
+/** The position of a value, without its quotes. */
 interface Value extends Span {
   /** True for `x` in `password: x`. False for `expired` in `the token expired`, which is a word of a sentence. */
   readonly isAssigned: boolean;
@@ -165,7 +165,7 @@ function valueOf(text: string, name: Span, naming: Naming): Value | undefined {
     const [, content] = matchAt(element, text, name.to) ?? [];
     if (content !== undefined) return { ...spanOf(content, element.lastIndex - 1 - content.length), isAssigned: true };
   }
-  // The digest of a credential is no credential: `checksum/secret`.
+  // The digest of a credential is not a credential: `checksum/secret`.
   if (/(?:checksum|digest|hash)\/$/.test(textBefore(text, name.from, 10))) return undefined;
   // `password=x`, `password: x`
   const [, nameQuote, bracket] = matchAt(endOfName, text, name.to) ?? [];
@@ -433,5 +433,5 @@ function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | n
   return pattern.exec(text);
 }
 
-/** The place of a text that begins at `from`. */
+/** The position of a text that begins at `from`. */
 const spanOf = (found: string | undefined, from: number): Span => ({ from, to: from + (found ?? '').length });

@@ -1,6 +1,5 @@
 import { redacted } from './credential-value.ts';
 
-/** Matches the first line of a private key. */
 const firstLine = /-----BEGIN [A-Z\d ]{0,40}PRIVATE KEY(?: BLOCK)?-----/g;
 const startOfLastLine = '-----END ';
 

@@ -9,11 +9,11 @@ import { redactUrls } from './redact-urls.ts';
  * states.
  */
 const cleanTexts = new Set<string>();
-const mostCleanTexts = 20_000;
+const maxCleanTexts = 20_000;
 /** The most characters of a text in `cleanTexts`. Longer texts rarely repeat. */
 const longestCleanText = 200;
 /** How often a text is searched again after a credential was replaced. */
-const mostRepetitions = 8;
+const maxRepetitions = 8;
 
 /** Matches times, IP addresses and numbers: `10.0.0.7`. They are never a credential on their own. */
 const figures = /^[\d.:TZ-]*$/;
@@ -28,12 +28,12 @@ export function redact(text: string): string {
   if (figures.test(text) || (text.length <= longestCleanText && cleanTexts.has(text))) return text;
   let safe = redactOnce(text);
   // Replacing one credential can uncover another. So the search repeats until the text stays the same.
-  for (let i = 0, before = text; safe !== before && i < mostRepetitions; i++) {
+  for (let i = 0, before = text; safe !== before && i < maxRepetitions; i++) {
     before = safe;
     safe = redactOnce(safe);
   }
   if (safe === text && text.length <= longestCleanText) {
-    if (cleanTexts.size >= mostCleanTexts) cleanTexts.clear();
+    if (cleanTexts.size >= maxCleanTexts) cleanTexts.clear();
     cleanTexts.add(text);
   }
   return safe;

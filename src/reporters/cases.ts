@@ -53,7 +53,7 @@ export function blockingFirst(findings: readonly Finding[], { start }: WholeRun)
 }
 
 /** Findings that one case lists. */
-const mostFindings = 50;
+const maxFindings = 50;
 
 /** The entries of a report, like test cases in JUnit: first the run itself, then each check, by layer. */
 export function casesOf(run: WholeRun): readonly Case[] {
@@ -98,7 +98,6 @@ function problemsOfRun({ start, end, checks }: WholeRun): readonly string[] {
   return end.exit === 0 ? [] : end.reasons;
 }
 
-/** The case of a check that ran. */
 function caseOfCheck(result: CheckResult, took: number, run: WholeRun, explanation: Explanation): Case {
   const blocksFor = blockReason(result, run.start.failOn, run.start.failOnNew);
   const { check } = result;
@@ -122,10 +121,10 @@ function linesOfCheck(result: CheckResult, run: WholeRun, explanation: Explanati
   const linesOf = (finding: Finding): readonly string[] => linesOfFinding(finding, explanation(finding.id));
   const blocks = (finding: Finding): boolean => blockReasonOfFinding(finding, failOn, failOnNew) !== undefined;
 
-  const shown = blockingFirst(findings, run).slice(0, mostFindings);
+  const shown = blockingFirst(findings, run).slice(0, maxFindings);
   const blocking = shown.filter(blocks).flatMap(linesOf);
   const others = shown.filter(finding => !blocks(finding)).flatMap(linesOf);
-  if (findings.length > mostFindings) others.push(`... ${findings.length - mostFindings} more findings`);
+  if (findings.length > maxFindings) others.push(`... ${findings.length - maxFindings} more findings`);
   const gaps = linesOfGaps(result);
   const gapsBlock = blockReason(result, failOn, failOnNew) === 'could-not-tell';
   const ordered = gapsBlock ? [blocking, gaps, others] : [blocking, others, gaps];

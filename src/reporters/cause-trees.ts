@@ -31,7 +31,7 @@ export interface CauseTree {
   readonly explainedElsewhere: number;
   /**
    * The most urgent finding of the tree. The cause is as bad as this finding. The finding can also be in the tree of
-   * another cause, if both causes explain it: two cordoned Nodes explain why a Pod has no place.
+   * another cause, if both causes explain it: two cordoned Nodes explain why a Pod is unschedulable.
    */
   readonly worst: Finding;
 }
@@ -87,7 +87,7 @@ function mostUrgent([root, ...effects]: readonly [TreeFinding, ...TreeFinding[]]
 }
 
 /** Causes with the same message are shown as one group, if there are more than this. */
-const mostAlike = 3;
+const maxAlike = 3;
 
 /** Causes that one message describes, such as 60 Deployments with the same image that cannot be pulled. */
 export interface CauseGroup {
@@ -103,7 +103,7 @@ export function groupAlike(trees: readonly CauseTree[]): readonly CauseGroup[] {
   );
   return [...groups.values()].flatMap(([first, ...others]): readonly CauseGroup[] => {
     if (!first) return [];
-    const isLarge = others.length >= mostAlike;
+    const isLarge = others.length >= maxAlike;
     return isLarge ? [{ first, others }] : [first, ...others].map(tree => ({ first: tree, others: [] }));
   });
 }

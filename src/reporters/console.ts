@@ -39,16 +39,16 @@ interface Style {
   readonly run: WholeRun;
   readonly colors: Colors;
   /** The most objects and checks that one line names. */
-  readonly mostNamed: number;
+  readonly maxNamed: number;
 }
 
 /** The report for people at a terminal. */
 export const console: Reporter = async function* (events, { color, width = Number.POSITIVE_INFINITY, verbose }) {
   const runs = await wholeRuns(events);
   const colors = picocolors.createColors(color);
-  const mostNamed = verbose ? Number.POSITIVE_INFINITY : 3;
+  const maxNamed = verbose ? Number.POSITIVE_INFINITY : 3;
   for (const run of runs) {
-    const style: Style = { run, colors, mostNamed };
+    const style: Style = { run, colors, maxNamed };
     const trees = causeTrees(run);
     const groups = verbose ? trees.map(tree => ({ first: tree, others: [] })) : groupAlike(trees);
     const sections = [
@@ -98,8 +98,8 @@ const margin = ' '.repeat(13);
 function linesOfGroup({ first, others }: CauseGroup, style: Style): string[] {
   const lines = linesOfTree(first, style);
   if (others.length === 0) return lines;
-  const { colors, mostNamed } = style;
-  const names = others.slice(0, mostNamed).map(({ root }) => nameOf(root.finding.on));
+  const { colors, maxNamed } = style;
+  const names = others.slice(0, maxNamed).map(({ root }) => nameOf(root.finding.on));
   const notNamed = others.length - names.length;
   const explained = others.reduce((sum, tree) => sum + tree.explained, 0);
   const about = textsOf([explained > 0 && `explain ${plural(explained, 'finding')}`, '-v shows all']).join(' · ');
@@ -151,12 +151,12 @@ function linesOfBranches(branches: readonly Branch[], indentation: string, style
 
 /** One line for all findings of a branch. A single finding has its text, several findings have their number. */
 function lineOfBranch(branch: Branch, style: Style): string {
-  const { run, colors, mostNamed } = style;
+  const { run, colors, maxNamed } = style;
   const { findings } = branch;
   const [{ result, finding }] = findings;
   const isSingle = findings.length === 1;
-  const names = findings.slice(0, mostNamed).map(({ finding }) => nameOf(finding.on));
-  const more = findings.length > mostNamed ? `, ${findings.length - mostNamed} more` : '';
+  const names = findings.slice(0, maxNamed).map(({ finding }) => nameOf(finding.on));
+  const more = findings.length > maxNamed ? `, ${findings.length - maxNamed} more` : '';
   const text = isSingle
     ? `${colors.bold(oneLine(nameOf(finding.on)))}: ${oneLine(finding.text)}`
     : `${findings.length} findings: ${oneLine(names.join(', '))}${more}`;
@@ -168,7 +168,7 @@ function lineOfBranch(branch: Branch, style: Style): string {
   return `${sign} ${text} ${colors.dim(oneLine(`(${facts.join(' · ')})`))}`;
 }
 
-/** What a reader must know to judge the finding: unsettled, suspected, new or known, waived. */
+/** What a reader must know to assess the finding: unsettled, suspected, new or known, waived. */
 const marksOf = (finding: Finding): string[] => {
   const { state, confidence, novelty, waiver } = finding;
   return textsOf([
@@ -193,7 +193,7 @@ function signOf(findings: readonly Finding[], { run: { start }, colors }: Style)
 }
 
 /** What the run could not see: first the gaps, then the checks that could not decide everything. */
-function linesOfGaps({ run: { checks, start, reads }, colors, mostNamed }: Style): string[] {
+function linesOfGaps({ run: { checks, start, reads }, colors, maxNamed }: Style): string[] {
   const unseen = reads.flatMap(({ gaps }) => gaps);
   const incomplete = checks.map(({ result }) => result).filter(isIncomplete);
   if (unseen.length === 0 && incomplete.length === 0) return [];
@@ -206,8 +206,8 @@ function linesOfGaps({ run: { checks, start, reads }, colors, mostNamed }: Style
     ...joinGaps(unseen).flatMap(({ detail, others, remedy }) =>
       textsOf([`  ${oneLine(detail)}${others}`, remedy ? `      ${oneLine(remedy)}` : undefined]),
     ),
-    ...linesOfIncomplete(blocking, unseen, colors.yellow('?'), mostNamed),
-    ...linesOfIncomplete(others, unseen, colors.dim('·'), mostNamed),
+    ...linesOfIncomplete(blocking, unseen, colors.yellow('?'), maxNamed),
+    ...linesOfIncomplete(others, unseen, colors.dim('·'), maxNamed),
   ];
 }
 
@@ -216,7 +216,7 @@ function linesOfIncomplete(
   results: readonly CheckResult[],
   unseen: readonly Gap[],
   sign: string,
-  mostNamed: number,
+  maxNamed: number,
 ): string[] {
   const groups = groupBy(
     results,
@@ -224,7 +224,7 @@ function linesOfIncomplete(
   );
   return [...groups].flatMap(([verdict, group]) => {
     const ids = group.map(({ check }) => check.id);
-    return ids.length > mostNamed
+    return ids.length > maxNamed
       ? [`  ${sign} each of ${ids.length} checks is ${verdict}`, `      ${ids.join(', ')}`]
       : ids.map(id => `  ${sign} ${id} is ${verdict}`);
   });
@@ -249,14 +249,14 @@ function reasonsOfIncomplete(result: CheckResult, unseen: readonly Gap[]): strin
 }
 
 /** More checks than this are counted, not named. */
-const mostNotSelected = 6;
+const maxNotSelected = 6;
 
 /** The checks that did not run, one line for each reason. */
 function linesOfNotSelected({ start }: WholeRun): string[] {
   const groups = groupBy(start.notSelected, ({ reason }) => reason);
   return [...groups].map(([reason, checks]) => {
     const names =
-      checks.length > mostNotSelected ? `${checks.length} checks` : checks.map(({ check }) => check).join(', ');
+      checks.length > maxNotSelected ? `${checks.length} checks` : checks.map(({ check }) => check).join(', ');
     return `Not run: ${names}: ${reason}`;
   });
 }

@@ -11,7 +11,7 @@ import { findingText } from './wording.ts';
  * GitHub shows at most ten annotations of each level for one step.
  * https://docs.github.com/actions/reference/workflow-commands-for-github-actions
  */
-const mostOfALevel = 10;
+const maxPerLevel = 10;
 
 interface Annotation {
   readonly level: 'error' | 'warning';
@@ -27,7 +27,7 @@ export const github: Reporter = async function* (events) {
   for (const level of ['error', 'warning'] as const) {
     const annotations = all.filter(annotation => annotation.level === level);
     // If some annotations are left out, the last annotation says how many.
-    const shown = annotations.length > mostOfALevel ? annotations.slice(0, mostOfALevel - 1) : annotations;
+    const shown = annotations.length > maxPerLevel ? annotations.slice(0, maxPerLevel - 1) : annotations;
     for (const { title, text } of shown) yield command(level, title, text);
     const more = annotations.length - shown.length;
     if (more > 0) yield command(level, 'kubefault', `and ${plural(more, 'more finding')} like these: see the report`);

@@ -53,7 +53,7 @@ interface Issue {
   readonly path: string;
 }
 
-/** Writes an issue with the members that GitLab reads. */
+/** Writes an issue with the fields that GitLab reads. */
 const issue = ({ check, text, severity, fingerprint, path }: Issue): object => ({
   description: oneLine(text),
   check_name: check,

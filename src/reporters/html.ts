@@ -2,7 +2,7 @@ import { groupBy } from '../group-by.ts';
 import { plural } from '../text/plural.ts';
 import { casesOf } from './cases.ts';
 import { causeTrees } from './cause-trees.ts';
-import { anchorsOf, type SectionPlace } from './html/anchors.ts';
+import { anchorsOf, type SectionPosition } from './html/anchors.ts';
 import { causesSection } from './html/causes.ts';
 import { checksSection } from './html/checks.ts';
 import { coverageSection } from './html/coverage.ts';
@@ -64,20 +64,19 @@ function* pageOfClusters(runs: readonly WholeRun[]): Generator<string> {
 const prefixOf = (cluster: number): string => `c${cluster}-`;
 
 /** The sections about one cluster. The first section is the verdict. */
-function sectionsOf(run: WholeRun, place: SectionPlace): readonly Markup[] {
+function sectionsOf(run: WholeRun, position: SectionPosition): readonly Markup[] {
   const cases = casesOf(run).filter(({ id }) => id !== 'run');
-  const anchors = anchorsOf(run, place.prefix);
-  const below: SectionPlace = { ...place, level: place.level + 1 };
+  const anchors = anchorsOf(run, position.prefix);
+  const below: SectionPosition = { ...position, level: position.level + 1 };
   const causes = causesSection(run, anchors, below);
   return [
-    verdictSection(run, cases, place),
+    verdictSection(run, cases, position),
     causes.html,
     coverageSection(run, cases, anchors, below),
     checksSection(run, cases, anchors, causes.guides, below),
   ];
 }
 
-/** The header of the page, with links to its sections. */
 const pageHeader = (links: readonly (readonly [id: string, text: string])[]): Markup =>
   markup`<header class="top"><p>kubefault</p><nav aria-label="On this page"><ul>${links.map(
     ([id, text]) => markup`<li><a href="#${id}">${foreign(text)}</a></li>`,

@@ -9,9 +9,9 @@ import { type WholeRun, wholeRuns } from './whole-run.ts';
 import { gateText, nameOf, textsOf, unsettledText, waiverText } from './wording.ts';
 
 /** GitHub Actions allows 1 MiB for the summary of a step. Other commands of the step need some of that space. */
-const mostBytes = 900_000;
+const maxBytes = 900_000;
 /** Objects or lines that one item of a list shows. */
-const mostNamed = 3;
+const maxNamed = 3;
 
 /** A summary for the page of a pipeline or for a comment. */
 export const markdown: Reporter = async function* (events) {
@@ -21,7 +21,7 @@ export const markdown: Reporter = async function* (events) {
   let bytes = 0;
   for (const [i, part] of parts.entries()) {
     bytes += Buffer.byteLength(part);
-    if (bytes > mostBytes) {
+    if (bytes > maxBytes) {
       yield `\n${plural(parts.length - i, 'more part')} of this summary omitted because of the size limit. The other reports are complete.\n`;
       return;
     }
@@ -94,11 +94,11 @@ function itemsOfBranches(branches: readonly Branch[], indentation: string): read
 
 /** The objects of some findings: the first names, then the number of the others. */
 function namesOf(findings: readonly Finding[]): string {
-  const names = findings.slice(0, mostNamed).map(({ on }) => codeSpan(nameOf(on)));
-  return `${names.join(', ')}${findings.length > mostNamed ? ` and ${findings.length - mostNamed} more` : ''}`;
+  const names = findings.slice(0, maxNamed).map(({ on }) => codeSpan(nameOf(on)));
+  return `${names.join(', ')}${findings.length > maxNamed ? ` and ${findings.length - maxNamed} more` : ''}`;
 }
 
-/** What a reader must know to judge the finding: `, unsettled, suspected`. Usually empty. */
+/** What a reader must know to assess the finding: `, unsettled, suspected`. Usually empty. */
 const marksOf = (finding: Finding): string => {
   const { state, confidence, novelty, waiver } = finding;
   const marks = textsOf([
@@ -127,8 +127,8 @@ function undecidedOf(run: WholeRun): readonly string[] {
 /** The ids of some checks, then the first lines of their common reason. Empty if there are no checks. */
 function itemOfUndecided(cases: readonly Case[], lines: readonly string[]): string {
   if (cases.length === 0) return '';
-  const reasons = lines.slice(0, mostNamed).map(escapeMarkdown);
-  const more = lines.length > mostNamed ? ', ...' : '';
+  const reasons = lines.slice(0, maxNamed).map(escapeMarkdown);
+  const more = lines.length > maxNamed ? ', ...' : '';
   return `- ${cases.map(({ id }) => id).join(', ')}: ${reasons.join(', ')}${more}\n`;
 }
 

@@ -12,7 +12,7 @@ export interface FromFile {
 }
 
 /** Milliseconds. All parts of one run start within this time. */
-const mostApart = 24 * 3_600_000;
+const maxApart = 24 * 3_600_000;
 
 /**
  * Joins the parts of each run, and returns one report for each cluster. If a part or a cluster is missing, the exit
@@ -118,7 +118,7 @@ function notSelectedOf(reports: readonly Report[]): Report['notSelected'] {
 /** Refuses parts of different runs, because a check that ran in neither part would go unnoticed. */
 function assertSameRun(first: FromFile, other: FromFile): void {
   const [a, b] = [first.report, other.report];
-  const members: readonly (readonly [name: string, ofA: unknown, ofB: unknown])[] = [
+  const fields: readonly (readonly [name: string, ofA: unknown, ofB: unknown])[] = [
     ['the checks', a.bundle, b.bundle],
     ['failOn', a.failOn, b.failOn],
     ['failOnNew', a.failOnNew, b.failOnNew],
@@ -129,7 +129,7 @@ function assertSameRun(first: FromFile, other: FromFile): void {
     // A part that could not see the uid fits every cluster.
     ['the cluster', a.clusterUid ?? b.clusterUid, b.clusterUid ?? a.clusterUid],
   ];
-  for (const [name, ofA, ofB] of members) {
+  for (const [name, ofA, ofB] of fields) {
     const [expected, found] = [JSON.stringify(ofA), JSON.stringify(ofB)];
     if (found !== expected)
       throw refused(
@@ -139,7 +139,7 @@ function assertSameRun(first: FromFile, other: FromFile): void {
   }
   if (a.shard?.index === b.shard?.index)
     throw refused(other.file, `part ${b.shard?.index} of ${a.cluster} is in ${first.file} as well`);
-  if (Math.abs(Date.parse(a.started) - Date.parse(b.started)) > mostApart)
+  if (Math.abs(Date.parse(a.started) - Date.parse(b.started)) > maxApart)
     throw refused(
       other.file,
       `the report is not from the same run as ${first.file}: the runs started more than a day apart`,

@@ -2,7 +2,6 @@ import type { RunEvent } from '../results/event.ts';
 import type { Report } from '../results/report.ts';
 import type { WholeRun } from './whole-run.ts';
 
-/** The JSON report of a run. */
 export const reportOf = ({ start, reads, checks, end }: WholeRun): Report => ({
   $schema: 'urn:kubefault:report:1',
   schemaVersion: '1.2',
@@ -30,7 +29,7 @@ export const reportOf = ({ start, reads, checks, end }: WholeRun): Report => ({
   ...(start.scope !== undefined && { scope: start.scope }),
   ...(start.profile && { profile: start.profile }),
   ledger: reads.map(({ resource, count, gaps }) => ({ resource, count, gaps })),
-  // The members that contain text from the cluster. Readers of the report must not take this text for commands or
+  // The fields that contain text from the cluster. Readers of the report must not take this text for commands or
   // markup.
   untrusted: [
     'target',

@@ -2,7 +2,7 @@ import type { RunEvent } from '../results/event.ts';
 
 export interface ReporterOptions {
   readonly color: boolean;
-  /** Columns of the terminal. Undefined if the output is no terminal. */
+  /** Columns of the terminal. Undefined if the output is not a terminal. */
   readonly width?: number | undefined;
   /** Lists everything, also what a short report only counts. */
   readonly verbose?: boolean | undefined;

@@ -14,9 +14,9 @@ import { type WholeRun, wholeRuns } from './whole-run.ts';
 import { textsOf, waiverText } from './wording.ts';
 
 /** GitHub shows at most 5000 results of a run, and drops any of the others. */
-const mostResults = 5000;
+const maxResults = 5000;
 /** GitHub refuses a file with more runs. */
-const mostRuns = 20;
+const maxRuns = 20;
 /** Characters. GitHub refuses longer descriptions. */
 const longestDescription = 1024;
 
@@ -31,7 +31,7 @@ type Json = Readonly<Record<string, unknown>>;
  */
 export const sarif: Reporter = async function* (events) {
   const runs = await wholeRuns(events);
-  if (runs.length > mostRuns) throw failure('ERR_SARIF_CLUSTERS', { count: runs.length, most: mostRuns });
+  if (runs.length > maxRuns) throw failure('ERR_SARIF_CLUSTERS', { count: runs.length, most: maxRuns });
   yield* log(runs, 'github');
 };
 
@@ -56,7 +56,7 @@ function runOf(run: WholeRun, profile: SarifProfile): Json {
   const { tool, ruleOf } = toolOf(run);
   const cases = casesOf(run);
   const ranked = cases.flatMap(testCase => resultsOf(testCase, run, profile)).toSorted((a, b) => a.rank - b.rank);
-  const shown = ranked.slice(0, mostResults).map(({ check, result }) => ({ ...ruleOf(check), ...result }));
+  const shown = ranked.slice(0, maxResults).map(({ check, result }) => ({ ...ruleOf(check), ...result }));
   const leftOut = ranked.length - shown.length;
   const unsuccessful = cases.filter(({ status, result }) => status === 'blind' || result?.verdict === 'error');
   return {
@@ -97,7 +97,7 @@ const pluginOf = (check: string): string => (check.includes(':') ? check.slice(0
 
 /**
  * Describes the checks of a run as rules. Built-in checks are rules of the driver, and checks of plugins are rules of
- * extensions. `ruleOf` returns the members by which a result refers to the rule of its check.
+ * extensions. `ruleOf` returns the fields by which a result refers to the rule of its check.
  */
 function toolOf({ start, checks }: WholeRun): { readonly tool: Json; readonly ruleOf: (check: string) => Json } {
   const allChecks = checks.map(({ result }) => result.check);
@@ -135,7 +135,6 @@ function toolOf({ start, checks }: WholeRun): { readonly tool: Json; readonly ru
   };
 }
 
-/** Describes a check as a rule of SARIF. */
 function describeRule({ id, title, version, severity, reference, guide }: CheckResult['check']): Json {
   const help = guide
     ? `${guide.breaks}\n\n## Repair\n\n${guide.repair}\n\n## When to waive\n\n${guide.waive}`
@@ -163,7 +162,7 @@ function levelOf(severity: Severity): Level {
   return severity === 'medium' ? 'warning' : 'note';
 }
 
-/** A result with its place in the file. */
+/** A result with its position in the file. */
 interface RankedResult {
   readonly check: string;
   /** Results with a low rank come first. If there are too many results, those with the highest rank are left out. */
@@ -195,7 +194,7 @@ function resultsOf(testCase: Case, run: WholeRun, profile: SarifProfile): readon
 
 /** What to say about a check as a whole. */
 interface Summary {
-  /** A member of a SARIF result. */
+  /** A field of a SARIF result. */
   readonly kind: 'open' | 'pass' | 'notApplicable';
   readonly text: string;
   readonly rank: number;
@@ -242,7 +241,6 @@ function resultOfCheck(check: string, { kind, text }: Summary, { start }: WholeR
   };
 }
 
-/** A SARIF result for a finding. */
 function resultOfFinding(check: string, finding: Finding, run: WholeRun, profile: SarifProfile): Json {
   const { cluster, failOn, failOnNew } = run.start;
   const { on, text, severity, state, evidence, repair, instances, count, novelty, waiver } = finding;
@@ -264,8 +262,8 @@ function resultOfFinding(check: string, finding: Finding, run: WholeRun, profile
 }
 
 /**
- * A waiver in the words of SARIF. If one result of a run has the member `suppressions`, all results must have the
- * member.
+ * A waiver in the words of SARIF. If one result of a run has the field `suppressions`, all results must have the
+ * field.
  * https://docs.oasis-open.org/sarif/sarif/v2.1.0/ 3.27.23
  */
 const suppression = ({ reason, owner, until }: Waived): Json => ({
@@ -275,7 +273,7 @@ const suppression = ({ reason, owner, until }: Waived): Json => ({
   properties: { owner: oneLine(owner), until },
 });
 
-/** A place for a result. The region has no meaning, but GitHub refuses the whole file if a result has no region. */
+/** A location for a result. The region has no meaning, but GitHub refuses the whole file if a result has no region. */
 const location = (uri: string, logical: { readonly name: string; readonly fullyQualifiedName: string }): Json => ({
   physicalLocation: { artifactLocation: { uri }, region: { startLine: 1, startColumn: 1, endLine: 1, endColumn: 2 } },
   logicalLocations: [
@@ -283,7 +281,7 @@ const location = (uri: string, logical: { readonly name: string; readonly fullyQ
   ],
 });
 
-/** The members that identify a result in every run. GitHub reads only `primaryLocationLineHash`. */
+/** The fields that identify a result in every run. GitHub reads only `primaryLocationLineHash`. */
 const fingerprints = (fingerprint: string): Json => ({
   primaryLocationLineHash: `${fingerprint}:1`,
   'kubefault/v1': fingerprint,

@@ -74,7 +74,7 @@ export const explainsText = ({ explained, explainedElsewhere }: CauseTree): read
     explainedElsewhere > 0 && `one of several causes of ${plural(explainedElsewhere, 'finding')} above`,
   ]);
 
-/** A finding in one line, for formats without a place for details: `Node worker-1: is cordoned; fix: ...`. */
+/** A finding in one line, for formats without room for details: `Node worker-1: is cordoned; fix: ...`. */
 export const findingText = ({ on, text, repair }: Finding): string =>
   `${nameOf(on)}: ${text}${repair === undefined ? '' : `; fix: ${repair}`}`;
 

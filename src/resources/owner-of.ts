@@ -11,7 +11,7 @@ export function ownerOf(object: { readonly metadata: Metadata }): Ref | undefine
 
 /**
  * The Deployment above the owner of a Pod. ReplicaSet `web-5f7d` belongs to Deployment `web` if its Pods have the label
- * `pod-template-hash: 5f7d`. Undefined: the owner is no ReplicaSet of a Deployment.
+ * `pod-template-hash: 5f7d`. Undefined: the owner is not a ReplicaSet of a Deployment.
  * https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#pod-template-hash-label
  */
 export function deploymentAbove(

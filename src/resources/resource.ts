@@ -13,7 +13,7 @@ export interface Ref {
 
 export type Labels = Readonly<Record<string, string>>;
 
-/** A label selector of the API. An object has to match both members. An empty selector matches everything. */
+/** A label selector of the API. An object has to match both fields. An empty selector matches everything. */
 export interface LabelSelector {
   readonly matchLabels?: Labels | undefined;
   readonly matchExpressions?:
@@ -76,7 +76,7 @@ export interface Resource<Id extends string, T> {
    * kube-system/kube-dns. A recording that shows them in only one namespace does not cover all namespaces.
    */
   readonly everywhere?: boolean;
-  /** Top-level members that the server always sends. An object without one of these members is malformed, not empty. */
+  /** Top-level fields that the server always sends. An object without one of these fields is malformed, not empty. */
   readonly requires?: readonly string[];
   /**
    * True if the server always sends a status, even an empty status. If the status is missing, a program has removed it,
@@ -94,8 +94,8 @@ export interface Resource<Id extends string, T> {
    */
   readonly masks?: readonly string[];
   /**
-   * Returns members to add to an object, from values that are hidden afterwards. `object` is the answer of the server. In
-   * a recording, the values are hidden already, and the added members are there.
+   * Returns fields to add to an object, from values that are hidden afterwards. `object` is the answer of the server. In
+   * a recording, the values are hidden already, and the added fields are there.
    */
   readonly describe?: (object: Readonly<Record<string, unknown>>) => Readonly<Record<string, unknown>>;
   /** Finds the connections of an object to other objects. */

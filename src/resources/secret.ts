@@ -6,7 +6,7 @@ import type { KubeObject } from './wire.ts';
 export type SecretProblem =
   /** The value ends with a line break. */
   | 'line-break'
-  /** The value is no text. Often somebody wrote plain text where base64 belongs. */
+  /** The value is not text. Often somebody wrote plain text where base64 belongs. */
   | 'binary'
   /** The value is itself base64 of a text. */
   | 'encoded-twice';
@@ -35,7 +35,7 @@ export const Secret = defineResource<Secret>()({
 /** `value` is base64, as the API sends it. */
 function problemOf(value: string): SecretProblem | undefined {
   const text = Buffer.from(value, 'base64').toString('utf8');
-  // Bytes that are no UTF-8 are decoded as U+FFFD.
+  // Bytes that are not valid UTF-8 are decoded as U+FFFD.
   if (text.includes('\ufffd') || hasControlCharacter.test(text)) return 'binary';
   // A text of several lines, such as a certificate, usually ends with a line break.
   if (/^[^\r\n]+[\r\n]+$/.test(text)) return 'line-break';

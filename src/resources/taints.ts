@@ -22,7 +22,6 @@ export function tolerates(toleration: Toleration, taint: Taint): boolean {
   return operator === 'Gt' && found > limit;
 }
 
-/** Undefined: the text is not a whole number. */
 const wholeNumber = (text: string | undefined): bigint | undefined =>
   text !== undefined && /^-?\d+$/.test(text) ? BigInt(text) : undefined;
 

@@ -1,7 +1,7 @@
 import type { LabelSelector, Ref } from './resource.ts';
 
 /**
- * Selects objects of a resource. An object has to match all members that are set. Every member has an index, so a
+ * Selects objects of a resource. An object has to match all fields that are set. Every field has an index, so a
  * narrow query is fast in a large cluster.
  */
 export interface Where {

@@ -1,7 +1,7 @@
 /**
  * An API type as the API server sends it. This type differs from the types of the client library:
  * - Times are RFC 3339 strings.
- * - Every member can be missing.
+ * - Every field can be missing.
  * - Nulls are dropped while decoding.
  * - Names are those of the API: `continue`, not `_continue`.
  */
@@ -25,7 +25,7 @@ export interface ManagedField {
   readonly subresource?: string | undefined;
   /** RFC 3339. */
   readonly time?: string | undefined;
-  /** The top-level members of which the manager owns a part: `metadata`, `spec`, `status`, `data`. */
+  /** The top-level fields of which the manager owns a part: `metadata`, `spec`, `status`, `data`. */
   readonly owns: readonly string[];
 }
 

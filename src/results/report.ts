@@ -4,7 +4,7 @@ import type { Gap } from './gap.ts';
 import type { CheckResult, Verdict } from './result.ts';
 import type { Threshold } from './severity.ts';
 
-/** The JSON report. `report.schema.json` describes the same members. */
+/** The JSON report. `report.schema.json` describes the same fields. */
 export interface Report {
   readonly $schema: 'urn:kubefault:report:1';
   readonly schemaVersion: string;
@@ -33,11 +33,11 @@ export interface Report {
   readonly profile?: Profile;
   /** The resources and documents that the run has read. */
   readonly ledger: readonly { readonly resource: string; readonly count: number; readonly gaps: readonly Gap[] }[];
-  /** The paths of the members that contain text from the cluster. */
+  /** The paths of the fields that contain text from the cluster. */
   readonly untrusted: readonly string[];
 }
 
-/** The JSON reports of several clusters. `reports.schema.json` describes the same members. */
+/** The JSON reports of several clusters. `reports.schema.json` describes the same fields. */
 export interface Reports {
   readonly $schema: 'urn:kubefault:reports:1';
   readonly schemaVersion: string;

@@ -47,7 +47,7 @@ export interface Finding {
   readonly settles?: string;
   /** Other objects that are involved. */
   readonly related: readonly Ref[];
-  /** The place of the problem in the object: `['spec', 'ports', 0, 'targetPort']`. */
+  /** The field path of the problem in the object: `['spec', 'ports', 0, 'targetPort']`. */
   readonly path?: readonly (string | number)[];
   /** Lines to show below the finding, such as events and log lines. */
   readonly evidence: readonly string[];

@@ -87,8 +87,8 @@ export class Evidence {
     const missing = new Map(wants.filter(want => !this.documents.find(want)).map(want => [nameOf(want), want]));
     // Sorted, so that every run reads the same documents before the budget is spent.
     const sorted = [...missing]
-      .map(([name, want]) => ({ name, want, place: want.document.isSample ? scatter(name) : 0 }))
-      .toSorted((a, b) => a.place - b.place || (a.name < b.name ? -1 : 1))
+      .map(([name, want]) => ({ name, want, rank: want.document.isSample ? scatter(name) : 0 }))
+      .toSorted((a, b) => a.rank - b.rank || (a.name < b.name ? -1 : 1))
       .map(({ want }) => want);
     await Promise.all(
       sorted.map(async want => {

@@ -106,18 +106,18 @@ async function examineOne(
   earlier: Examination | undefined,
 ): Promise<Examination> {
   const { evidence, signal, optionsOf, timeout } = options;
-  const terms = { ...options, options: optionsOf(entry), id: entry.id };
+  const examineOptions = { ...options, options: optionsOf(entry), id: entry.id };
   // Lets handlers of signals and writers of reports run between two checks.
   await setImmediate();
   if (earlier && !signal.aborted) {
     const limit = Math.min(firstAttempt, timeout);
-    const examination = examineCheck(entry.check, evidence.reader, { ...terms, timeout: limit }, earlier);
+    const examination = examineCheck(entry.check, evidence.reader, { ...examineOptions, timeout: limit }, earlier);
     if (!(examination.error instanceof TimedOut) || timeout <= firstAttempt) return examination;
     // If a signal came during this attempt, its handler runs now.
     await setImmediate();
   }
   if (signal.aborted) return notBegun(entry);
-  return examineCheck(entry.check, evidence.reader, { ...terms, breakOnSigint: true });
+  return examineCheck(entry.check, evidence.reader, { ...examineOptions, breakOnSigint: true });
 }
 
 /** The examination of a check that did not begin before the run was interrupted: one gap, and nothing else. */

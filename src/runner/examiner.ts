@@ -17,18 +17,18 @@ import { documentsOf, enrichesOf, readsOf, subjectsOf } from './plan.ts';
 import { Interrupted, runInSandbox } from './sandbox.ts';
 import { Misuse, Subject, type SubjectKey, Undecided } from './subject.ts';
 
-/** More than the number of objects in a list. The places of the next list of subjects begin there. */
-const placesOfList = 2 ** 32;
+/** More than the number of objects in a list. The positions of the next list of subjects begin there. */
+const positionsPerList = 2 ** 32;
 
 /** Something that the examination of a subject gave. */
 interface Given<T> {
-  readonly place: number;
+  readonly position: number;
   readonly value: T;
 }
 
 /** The values in the order of their subjects. */
 const inOrder = <T>(given: readonly Given<T>[]): readonly T[] =>
-  given.toSorted((a, b) => a.place - b.place).map(({ value }) => value);
+  given.toSorted((a, b) => a.position - b.position).map(({ value }) => value);
 
 /** The most lines of evidence below one finding, and the most characters of a line. */
 const maxLines = 20;
@@ -61,7 +61,7 @@ export class Examiner implements Examination {
   error: unknown;
   readonly decisionTimes: number[] = [];
   readonly #reported: Given<ObjectFinding>[] = [];
-  readonly #skipped = new Map<string, { place: number; count: number }>();
+  readonly #skipped = new Map<string, { position: number; count: number }>();
   readonly #undecided: Given<{ readonly reason: string; readonly ref: Ref }>[] = [];
   /** Each gap by its JSON text. Many subjects read the same gap, and it is kept once. */
   readonly #gaps = new Map<string, Given<Gap>>();
@@ -118,7 +118,7 @@ export class Examiner implements Examination {
   }
 
   get skipped(): ReadonlyMap<string, number> {
-    const sorted = [...this.#skipped].toSorted(([, a], [, b]) => a.place - b.place);
+    const sorted = [...this.#skipped].toSorted(([, a], [, b]) => a.position - b.position);
     return new Map(sorted.map(([reason, { count }]) => [reason, count]));
   }
 
@@ -166,14 +166,14 @@ export class Examiner implements Examination {
 
   /** Examines objects of a list of subjects. `list` is the position of the list among all lists of subjects. */
   examineObjects(table: Table, list: number, from = 0, to = table.objects.length): void {
-    const firstPlace = list * placesOfList;
-    if (from === 0) this.#addGapsOf(table, firstPlace);
+    const firstPosition = list * positionsPerList;
+    if (from === 0) this.#addGapsOf(table, firstPosition);
     const { objects } = table;
     const end = Math.min(to, objects.length);
     this.#whileNotingReads(() => {
       for (let i = from; i < end; i++) {
         const object = objects[i] as AnyObject;
-        if (this.#isSelected(object)) this.#examine(table, object, undefined, firstPlace + i);
+        if (this.#isSelected(object)) this.#examine(table, object, undefined, firstPosition + i);
       }
     });
   }
@@ -181,14 +181,14 @@ export class Examiner implements Examination {
   /** Calls the check for each expected object that surely does not exist. */
   examineAbsent(): void {
     const tables = subjectsOf(this.#check).map(resource => this.#evidence.table(resource));
-    let place = tables.length * placesOfList;
+    let position = tables.length * positionsPerList;
     for (const expected of (this.#check.expects ?? []) as readonly Ref[]) {
       const table = tables.find(({ resource }) => kindOf(resource) === expected.kind);
       if (!table) throw new Misuse(`the check expects ${formatRef(expected)} and ${expected.kind} is not its subject`);
       const isAbsent = !table.peek(expected) && !table.gapIn(expected.namespace);
       // An object that does not exist has no labels.
       const isSelected = this.#isSelected({ kind: expected.kind, metadata: expected });
-      if (isAbsent && isSelected) this.#whileNotingReads(() => this.#examine(table, undefined, expected, place++));
+      if (isAbsent && isSelected) this.#whileNotingReads(() => this.#examine(table, undefined, expected, position++));
     }
   }
 
@@ -198,7 +198,7 @@ export class Examiner implements Examination {
     this.#suspended = [];
     this.#wants = [];
     this.#whileNotingReads(() => {
-      for (const { table, object, absent, place } of subjects) this.#examine(table, object, absent, place);
+      for (const { table, object, absent, position } of subjects) this.#examine(table, object, absent, position);
     });
   }
 
@@ -212,11 +212,11 @@ export class Examiner implements Examination {
     }
   }
 
-  /** A gap in the list of subjects can hide a subject with a problem. `place` is that of the first subject. */
-  #addGapsOf(table: Table, place: number): void {
+  /** A gap in the list of subjects can hide a subject with a problem. `position` is that of the first subject. */
+  #addGapsOf(table: Table, position: number): void {
     const { namespaces } = this.#options;
     const gaps = namespaces ? namespaces.map(namespace => table.gapIn(namespace)) : [table.gapIn()];
-    for (const gap of gaps) if (gap) this.#addGap(gap, place);
+    for (const gap of gaps) if (gap) this.#addGap(gap, position);
   }
 
   /** Do `-n`, the scope and `only` select the object? With `-n`, objects without a namespace are out. */
@@ -232,14 +232,14 @@ export class Examiner implements Examination {
     return (deleted && isBeingDeleted(object)) || (finished && object.kind === 'Pod' && isFinished(object as Pod));
   }
 
-  #addGap(gap: Gap, place: number): void {
+  #addGap(gap: Gap, position: number): void {
     const text = JSON.stringify(gap);
-    this.#gaps.set(text, { place: Math.min(place, this.#gaps.get(text)?.place ?? place), value: gap });
+    this.#gaps.set(text, { position: Math.min(position, this.#gaps.get(text)?.position ?? position), value: gap });
   }
 
   /** Examines one subject. If the check needs further documents, nothing that it says of the subject counts yet. */
-  #examine(table: Table, object: AnyObject | undefined, absent: Ref | undefined, place: number): void {
-    const subject = this.#beginSubject(table, object, absent, place);
+  #examine(table: Table, object: AnyObject | undefined, absent: Ref | undefined, position: number): void {
+    const subject = this.#beginSubject(table, object, absent, position);
     try {
       if (object && this.#isIgnored(object)) subject.skipped = this.#ignored.reason;
       else this.#callCheck(object);
@@ -256,7 +256,7 @@ export class Examiner implements Examination {
     }
     // Lines of evidence can need further documents too.
     const findings = subject.reports && !subject.isSuspended ? this.#enriched(subject, this.#findingsOf(subject)) : [];
-    if (subject.isSuspended) this.#suspended.push({ table, object, absent, place });
+    if (subject.isSuspended) this.#suspended.push({ table, object, absent, position });
     else {
       this.#keep(subject, findings);
       this.#count(subject);
@@ -264,12 +264,12 @@ export class Examiner implements Examination {
   }
 
   /** A large cluster has millions of examinations. So the last `Subject` is used again if the check said nothing. */
-  #beginSubject(table: Table, object: AnyObject | undefined, absent: Ref | undefined, place: number): Subject {
+  #beginSubject(table: Table, object: AnyObject | undefined, absent: Ref | undefined, position: number): Subject {
     const subject = this.#current?.isWithoutRemarks ? this.#current : new Subject();
     subject.table = table;
     subject.object = object;
     subject.absent = absent;
-    subject.place = place;
+    subject.position = position;
     subject.skipped = undefined;
     this.#current = subject;
     this.#reads.now = table.at;
@@ -283,10 +283,10 @@ export class Examiner implements Examination {
 
   /** Adds what was said of a subject to the result. */
   #keep(subject: Subject, findings: readonly ObjectFinding[]): void {
-    const { place, gaps, reasons, decisionTimes } = subject;
-    for (const value of findings) this.#reported.push({ place, value });
-    if (gaps) for (const gap of gaps) this.#addGap(gap, place);
-    if (reasons) for (const reason of reasons) this.#undecided.push({ place, value: { reason, ref: subject.ref } });
+    const { position, gaps, reasons, decisionTimes } = subject;
+    for (const value of findings) this.#reported.push({ position, value });
+    if (gaps) for (const gap of gaps) this.#addGap(gap, position);
+    if (reasons) for (const reason of reasons) this.#undecided.push({ position, value: { reason, ref: subject.ref } });
     if (decisionTimes) this.decisionTimes.push(...decisionTimes);
   }
 
@@ -298,14 +298,14 @@ export class Examiner implements Examination {
   }
 
   /** Counts a subject as examined or skipped. An undecided subject counts only if the check reported a problem. */
-  #count({ isUndecided, reports, skipped, place }: Subject): void {
+  #count({ isUndecided, reports, skipped, position }: Subject): void {
     if (isUndecided && !reports) return;
     if (reports || skipped === undefined) {
       this.examined++;
       return;
     }
-    const known = this.#skipped.get(skipped) ?? { place, count: 0 };
-    known.place = Math.min(place, known.place);
+    const known = this.#skipped.get(skipped) ?? { position, count: 0 };
+    known.position = Math.min(position, known.position);
     if (known.count++ === 0) this.#skipped.set(skipped, known);
   }
 

@@ -12,7 +12,7 @@ export interface Expectations {
 
 /**
  * Compares the cluster with the expectations. `broken` has a sentence for each expectation that the cluster does not
- * meet. `unknown` has a sentence for each expectation that cannot be judged because of a gap.
+ * meet. `unknown` has a sentence for each expectation that cannot be verified because of a gap.
  */
 export function unmet(
   { uid, nodes: fewestNodes = 0, namespaces: expectedNamespaces = [] }: Expectations,

@@ -86,7 +86,6 @@ export class FindingBuilder {
     return repair && fillIn(repair, { ...inShell(data), object: '{object}' }, id);
   }
 
-  /** The declared message with this id. */
   #messageOf(id: string): Message {
     const message: string | Message | undefined = Object.hasOwn(this.#check.messages, id)
       ? this.#check.messages[id]

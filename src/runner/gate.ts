@@ -23,8 +23,8 @@ export interface Gate {
  * Applies waivers and the baseline to the results. If there are waivers, a last result about the waivers themselves is
  * added.
  */
-export function gate(results: readonly CheckResult[], tables: readonly Table[], terms: Gate): readonly CheckResult[] {
-  const { waivers = [], baseline, failOn, onlyNew = false, namespaces, scope } = terms;
+export function gate(results: readonly CheckResult[], tables: readonly Table[], options: Gate): readonly CheckResult[] {
+  const { waivers = [], baseline, failOn, onlyNew = false, namespaces, scope } = options;
   const isLimited = scope !== undefined;
   const waived = applyWaivers(results, waivers, { now: timeOf(tables), failOn, onlyNew, namespaces, isLimited });
   const all = waived.own ? [...waived.results, waived.own] : waived.results;

@@ -27,7 +27,7 @@ export async function completeForRecording(evidence: Evidence, plan: Plan): Prom
 
 /**
  * The resources whose lists a recording keeps: every built-in resource that the run may read, and the resources of the
- * plan. Later versions have checks that read more resources. These versions can then judge the recording too.
+ * plan. Later versions have checks that read more resources. These versions can then examine the recording too.
  */
 export function resourcesToRecord({ resources, allowed }: Pick<Plan, 'resources' | 'allowed'>): readonly AnyResource[] {
   const readable = [Cluster, ...builtinResources, ...resources].filter(resource => allowed.has(capabilityOf(resource)));

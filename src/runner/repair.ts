@@ -21,9 +21,9 @@ export function repairedObject({ on, object }: Pick<ObjectFinding, 'on' | 'objec
 
 /** Replaces `{object}`, `{object.name}` and `{object.namespace}` in a repair by the name of an object. */
 export function nameInRepair(repair: string, { kind, namespace, name }: Ref): string {
-  const place = namespace === undefined ? '' : ` -n ${shellWord(namespace)}`;
+  const namespaceFlag = namespace === undefined ? '' : ` -n ${shellWord(namespace)}`;
   return repair
-    .replaceAll('{object}', () => `${kind.toLowerCase()}/${shellWord(name)}${place}`)
+    .replaceAll('{object}', () => `${kind.toLowerCase()}/${shellWord(name)}${namespaceFlag}`)
     .replaceAll('{object.name}', () => shellWord(name))
     .replaceAll('{object.namespace}', () => shellWord(namespace ?? ''));
 }

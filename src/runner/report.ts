@@ -13,9 +13,9 @@ import type { Registered } from './registry.ts';
 import { nameInRepair, repairedObject } from './repair.ts';
 
 /** The most undecided objects that a report names for each reason. The report also has their exact count. */
-const mostUndecided = 10;
+const maxUndecided = 10;
 /** The most objects that a finding names. The finding also has their exact count. */
-const mostInstances = 10;
+const maxInstances = 10;
 
 /** The result of one check, as reports show it. */
 export function resultOf(
@@ -34,7 +34,7 @@ export function resultOf(
     undecided: [...examination.undecided].map(([reason, on]) => ({
       reason,
       count: on.length,
-      on: on.slice(0, mostUndecided),
+      on: on.slice(0, maxUndecided),
     })),
     ...(examination.error !== undefined && { error: describe(examination.error) }),
   };
@@ -98,7 +98,7 @@ function joinFindings(id: string, on: Ref, members: readonly ObjectFinding[]): F
   return {
     id,
     on,
-    instances: [...instances.values()].slice(0, mostInstances),
+    instances: [...instances.values()].slice(0, maxInstances),
     count: instances.size,
     message: example.message,
     ...(example.key !== undefined && { key: example.key }),

@@ -76,7 +76,6 @@ export async function* run(options: RunOptions): AsyncGenerator<RunEvent> {
   };
 }
 
-/** The first event of a run. */
 const startOf = (options: RunOptions, clock: Clock): RunEventOf<'start'> => ({
   type: 'start',
   target: options.source.target,

@@ -16,7 +16,7 @@ import { documentsOf, enrichesOf, readsOf } from './plan.ts';
 const shortestWait = 2_000;
 const longestWait = 15_000;
 /** How many problems the progress names while the run waits. */
-const mostNamed = 5;
+const maxNamed = 5;
 
 /** When to look again, and what to read again. */
 export interface NextLook {
@@ -32,7 +32,7 @@ export interface NextLook {
 }
 
 /** What decides when to look again. */
-interface LookTerms {
+interface LookOptions {
   readonly failOn: Threshold;
   /** How long the run can still wait, milliseconds. */
   readonly timeLeft: number;
@@ -45,7 +45,7 @@ export function nextLook(
   examined: readonly ExaminedCheck[],
   times: FindingTimes,
   tables: readonly Table[],
-  { failOn, timeLeft, lastLookTook }: LookTerms,
+  { failOn, timeLeft, lastLookTook }: LookOptions,
 ): NextLook | undefined {
   const open = openChecks(examined, times, tables, { failOn, timeLeft });
   if (open.length === 0) return undefined;
@@ -68,12 +68,12 @@ export function nextLook(
     resources,
     documents,
     unsettled: unsettled.length,
-    on: unsettled.slice(0, mostNamed).map(({ on, text }) => `${formatRef(on)}: ${text}`),
+    on: unsettled.slice(0, maxNamed).map(({ on, text }) => `${formatRef(on)}: ${text}`),
   };
 }
 
 /** How long to wait if the next verdict can change in `untilDecision` milliseconds. */
-function waitFor(untilDecision: number, { timeLeft, lastLookTook }: Omit<LookTerms, 'failOn'>): number {
+function waitFor(untilDecision: number, { timeLeft, lastLookTook }: Omit<LookOptions, 'failOn'>): number {
   // Timestamps of the API have whole seconds. One second more makes sure that the grace is over.
   const wanted = Number.isFinite(untilDecision) ? untilDecision + 1_000 : shortestWait;
   // A look that took long has put load on the API server. The pause is then at least as long as the look.
@@ -86,7 +86,7 @@ function openChecks(
   examined: readonly ExaminedCheck[],
   times: FindingTimes,
   tables: readonly Table[],
-  { failOn, timeLeft }: Omit<LookTerms, 'lastLookTook'>,
+  { failOn, timeLeft }: Omit<LookOptions, 'lastLookTook'>,
 ): readonly ExaminedCheck[] {
   // Findings settle by the server's clock. The newest list shows the time of that clock.
   const serverTime = Math.max(...tables.map(({ at }) => at.to).filter(Number.isFinite));

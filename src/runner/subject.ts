@@ -27,8 +27,8 @@ export interface SubjectKey {
   readonly table: Table;
   readonly object: AnyObject | undefined;
   readonly absent: Ref | undefined;
-  /** The place among all subjects. Findings have the order of their subjects. */
-  readonly place: number;
+  /** The position among all subjects. Findings have the order of their subjects. */
+  readonly position: number;
 }
 
 /** The subject of the current examination, with what the check has said about it so far. */
@@ -36,7 +36,7 @@ export class Subject implements SubjectKey {
   table!: Table;
   object: AnyObject | undefined;
   absent: Ref | undefined;
-  place = 0;
+  position = 0;
   /** Does the check need a document that is not fetched yet? Then it examines the subject again later. */
   isSuspended = false;
   isUndecided = false;

@@ -24,12 +24,12 @@ export interface Traced {
  * examines its objects. Empty if the check examines no object of that name. The evidence has to be complete before the
  * call.
  */
-export function trace(entry: Registered, evidence: Evidence, terms: ExamineOptions, on: string): readonly Traced[] {
+export function trace(entry: Registered, evidence: Evidence, options: ExamineOptions, on: string): readonly Traced[] {
   return subjectsNamed(on, entry, evidence).map(subject => {
     const steps = new Map<string, ReadStep>();
     const reader = evidence.readerFor(step => void steps.set(JSON.stringify(step), step));
     const only = (other: Ref): boolean => formatRef(other) === formatRef(subject);
-    const examination = examineCheck(entry.check, reader, { ...terms, only });
+    const examination = examineCheck(entry.check, reader, { ...options, only });
     return { subject, steps: [...steps.values()], examination };
   });
 }

@@ -12,7 +12,6 @@ import type { LoadedPlugin } from '../plugins/load-plugin.ts';
 import type { Proven } from '../testing/define-contract.ts';
 import type { Scenario } from '../testing/define-scenario.ts';
 
-/** A scenario with its manifests. */
 export interface FoundScenario {
   /** The name of the folder, and of the namespace in the cluster. */
   readonly name: string;
@@ -31,12 +30,11 @@ export interface FoundScenario {
 /** The folder of the scenarios, in the package of a plugin or beside its folder of checks. */
 const scenariosFolder = 'clusters/scenarios';
 
-/** Finds the scenarios of all plugins. */
 export async function findScenarios(plugins: readonly LoadedPlugin[]): Promise<readonly FoundScenario[]> {
   const found: FoundScenario[] = [];
   for (const { name, root } of plugins) {
-    const places = name === 'kubefault' ? [packageRoot] : [root, dirname(root)];
-    const folder = places.map(place => join(place, scenariosFolder)).find(path => existsSync(path));
+    const roots = name === 'kubefault' ? [packageRoot] : [root, dirname(root)];
+    const folder = roots.map(parent => join(parent, scenariosFolder)).find(path => existsSync(path));
     if (folder === undefined) continue;
     const entries = await readdir(folder, { withFileTypes: true });
     const names = entries.filter(entry => entry.isDirectory()).map(entry => entry.name);

@@ -83,8 +83,8 @@ export function matrixOf(
   return { kubernetes, checks, scenarios: proofs };
 }
 
-const total = (counts: readonly Counted[], member: keyof Counted): number =>
-  counts.reduce((sum, count) => sum + count[member], 0);
+const total = (counts: readonly Counted[], field: keyof Counted): number =>
+  counts.reduce((sum, count) => sum + count[field], 0);
 
 /** Prints a matrix as a Markdown table. */
 export function printMatrix({ kubernetes, checks }: Matrix): string {

@@ -11,12 +11,10 @@ import { withoutOthers } from './shared-clusters.ts';
 export const phases = ['healthy', 'fault', 'repair'] as const;
 export type Phase = (typeof phases)[number];
 
-/** The result of a scenario. */
 export interface ScenarioResult {
   readonly scenario: string;
   /** The duration of each finished phase, seconds. */
   readonly took: Readonly<Partial<Record<Phase, number>>>;
-  /** The phase that failed. */
   readonly failed?: {
     readonly phase: Phase | 'replay';
     /** The duration of the phase, seconds. */
@@ -24,7 +22,6 @@ export interface ScenarioResult {
     /** The problems at the end of the phase. */
     readonly problems: readonly string[];
   };
-  /** The run on the broken cluster. */
   readonly broken?: ClusterRun;
 }
 

@@ -59,8 +59,8 @@ export async function* runScenarios(
   // these results. While there are none, the loop waits until a worker calls `wake`.
   const finished: FinishedScenario[] = [];
   let wake = (): void => {};
-  const mostWorkers = existing ? 1 : Math.min(jobs, queue.length);
-  const workers = Array.from({ length: mostWorkers }, () => work());
+  const maxWorkers = existing ? 1 : Math.min(jobs, queue.length);
+  const workers = Array.from({ length: maxWorkers }, () => work());
   let areWorking = true;
   const allWorkers = Promise.all(workers).finally(() => {
     areWorking = false;

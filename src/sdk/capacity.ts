@@ -17,7 +17,7 @@ const resourceOfWholePods = /^(cpu|memory|hugepages-.+)$/;
  * - Containers and sidecars run together, so their requests are added.
  * - An init container runs beside the sidecars that started before it. If these need more, their sum counts instead.
  * - Requests of the Pod as a whole replace the requests of its containers.
- * - The overhead of the Pod is added, and one place under `pods`.
+ * - The overhead of the Pod is added, and one slot under `pods`.
  * - During a resize, the larger of the current and the new size counts.
  *
  * A resource that the Pod does not request is left out.
@@ -27,7 +27,7 @@ const resourceOfWholePods = /^(cpu|memory|hugepages-.+)$/;
  */
 export function podRequests(pod: Pod): Amounts {
   const simple = requestsOfOneContainer(pod);
-  if (simple) return requestsWithPlace(simple);
+  if (simple) return requestsWithPodSlot(simple);
   const { containers = [], initContainers = [], overhead } = pod.spec ?? {};
   // What the Pod needs after its start: all containers and sidecars together.
   let running = sum(containers.map(container => requestsOf(container, pod, pod.status?.containerStatuses)));
@@ -50,7 +50,7 @@ export function podRequests(pod: Pod): Amounts {
   const ofContainers = greatestAmounts([running, starting]);
   const ofPod = [...requestsOfWholePod(pod)].filter(([name]) => resourceOfWholePods.test(name));
   const requested = new Map([...ofContainers, ...ofPod]);
-  return roundedUpAmounts(sum([requested, amountsOf(overhead), onePlace]));
+  return roundedUpAmounts(sum([requested, amountsOf(overhead), onePodSlot]));
 }
 
 /**
@@ -67,14 +67,14 @@ function requestsOfOneContainer({ spec, status }: Pod): ResourceList | undefined
   return isResized ? undefined : requests;
 }
 
-const requestsWithPlace = perPart(
-  (requests: ResourceList): Amounts => roundedUpAmounts(sum([amountsOf(requests), onePlace])),
+const requestsWithPodSlot = perPart(
+  (requests: ResourceList): Amounts => roundedUpAmounts(sum([amountsOf(requests), onePodSlot])),
 );
 
-/** Each Pod takes one of the places that a Node has for Pods. */
-const onePlace = amountsOf({ pods: '1' });
+/** Each Pod takes one of the slots that a Node has for Pods. */
+const onePodSlot = amountsOf({ pods: '1' });
 
-/** The size of a Pod in its status, from v1.36 on. Both members include the overhead. */
+/** The size of a Pod in its status, from v1.36 on. Both fields include the overhead. */
 interface SizeOfPod {
   readonly resources?: Wire<V1ResourceRequirements>;
   readonly allocatedResources?: ResourceList;

@@ -71,7 +71,7 @@ export interface At {
   readonly key?: string;
   /**
    * When the problem began (RFC 3339). The grace counts from this time. Undefined if the API does not say. If a report
-   * has no member `since`, the `since` of the check counts.
+   * has no field `since`, the `since` of the check counts.
    */
   readonly since?: string | undefined;
   /**
@@ -87,7 +87,7 @@ export interface At {
   readonly related?: readonly Ref[];
   /** Ids from `causedBy` that cannot explain this finding, because the evidence shows another kind of problem. */
   readonly notCausedBy?: readonly string[];
-  /** The place of the problem in the object: `['spec', 'ports', 0, 'targetPort']`. */
+  /** The field path of the problem in the object: `['spec', 'ports', 0, 'targetPort']`. */
   readonly path?: readonly (string | number)[];
 }
 
@@ -134,7 +134,7 @@ export interface Context<
     at?: Circumstances<M, Enriched<R, D, E>>,
   ) => void;
   /**
-   * Says that the check does not apply to the subject. The evidence must show the reason: a missing value is no reason.
+   * Says that the check does not apply to the subject. The evidence must show the reason: a missing value is not a reason.
    */
   skip: (reason: string) => void;
   /**

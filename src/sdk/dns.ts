@@ -28,17 +28,17 @@ export function clusterDns({ dns }: Settings, { list }: Pick<Reader<typeof Pod>,
   };
 }
 
-type DnsPlace = Settings['dns'];
+type DnsLocation = Settings['dns'];
 
 /**
- * Finds the Pods of cluster DNS. If the configuration names another place than kubeadm does, this place counts.
+ * Finds the Pods of cluster DNS. If the configuration names another location than kubeadm does, this location counts.
  * Otherwise, Pods with the labels of kubeadm count. If there are none, the Pods behind the usual address of DNS count.
  */
 export const findClusterDns = (
   settings: Settings,
   { derive, list }: Pick<Reader<typeof Pod | typeof Service>, 'derive' | 'list'>,
 ): ClusterDns => {
-  const dns = isConfigured(settings) ? settings.dns : (derive(findDnsPlace) ?? settings.dns);
+  const dns = isConfigured(settings) ? settings.dns : (derive(findDnsLocation) ?? settings.dns);
   return clusterDns({ ...settings, dns }, { list });
 };
 
@@ -55,18 +55,18 @@ export function isDnsService(
   return found?.metadata.namespace === namespace && found?.metadata.name === name;
 }
 
-const placeOfKubeadm = defaultSettings.dns;
+const kubeadmLocation = defaultSettings.dns;
 
-/** Does the configuration name another place than that of kubeadm? The configuration then decides. */
+/** Does the configuration name another location than that of kubeadm? The configuration then decides. */
 const isConfigured = ({ dns }: Settings): boolean =>
-  dns.namespace !== placeOfKubeadm.namespace ||
-  dns.service !== placeOfKubeadm.service ||
-  !matches({ matchLabels: placeOfKubeadm.labels }, dns.labels);
+  dns.namespace !== kubeadmLocation.namespace ||
+  dns.service !== kubeadmLocation.service ||
+  !matches({ matchLabels: kubeadmLocation.labels }, dns.labels);
 
 /** A fact for `derive`: the namespace and the labels of the DNS Pods. Undefined: no such Pods were found. */
-function findDnsPlace({ list }: Pick<Reader<typeof Pod | typeof Service>, 'list'>): DnsPlace | undefined {
-  const { namespace, labels } = placeOfKubeadm;
-  if (list(Pod, { namespace, labels: { matchLabels: labels } }).length > 0) return placeOfKubeadm;
+function findDnsLocation({ list }: Pick<Reader<typeof Pod | typeof Service>, 'list'>): DnsLocation | undefined {
+  const { namespace, labels } = kubeadmLocation;
+  if (list(Pod, { namespace, labels: { matchLabels: labels } }).length > 0) return kubeadmLocation;
   const { metadata, spec } = serviceAtDnsAddress({ list }) ?? {};
   if (!metadata || !spec?.selector) return undefined;
   return { namespace: metadata.namespace ?? '', service: metadata.name, labels: spec.selector };
@@ -74,8 +74,8 @@ function findDnsPlace({ list }: Pick<Reader<typeof Pod | typeof Service>, 'list'
 
 /** A fact for `derive`: the Service with kubeadm's name, or else the Service at the usual address of DNS. */
 const findDnsService = ({ list }: Pick<Reader<typeof Service>, 'list'>): Service | undefined =>
-  list(Service, { namespace: placeOfKubeadm.namespace }).find(
-    ({ metadata }) => metadata.name === placeOfKubeadm.service,
+  list(Service, { namespace: kubeadmLocation.namespace }).find(
+    ({ metadata }) => metadata.name === kubeadmLocation.service,
   ) ?? serviceAtDnsAddress({ list });
 
 /**

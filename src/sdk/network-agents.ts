@@ -25,7 +25,7 @@ const networkDirectory = /\/cni\/(net\.d|bin)\/?$/;
 
 /**
  * Does the DaemonSet set up the Pod network of its Nodes, or a part of it? Its name says so, or it mounts a directory
- * of network plugins from the host.
+ * of CNI plugins from the host.
  * https://kubernetes.io/docs/concepts/extend-kubernetes/compute-storage-net/network-plugins/
  */
 export const isNetworkAgent = ({ metadata, spec }: DaemonSet, names: readonly string[] = knownNetworkAgents): boolean =>

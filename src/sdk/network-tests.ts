@@ -36,7 +36,7 @@ export interface TestableEndpoint {
   readonly address: string;
   readonly port: number;
   readonly node: string;
-  /** The Pod with this address. Undefined: the endpoint is no Pod. */
+  /** The Pod with this address. Undefined: the endpoint is not a Pod. */
   readonly pod: Ref | undefined;
 }
 

@@ -14,13 +14,13 @@ export function machineOf({ metadata, spec, status }: Node): NodeMachineKey | un
 export const needsPrivilegedPods = 'can only be read with --allow privileged-pods';
 
 /** The most Nodes whose machines are read. */
-const mostNodes = 100;
+const maxNodes = 100;
 
 /** A fact for `derive`: the Nodes whose machines are read. Nodes of the control plane come first. */
 function inspectedNodes({ list }: Pick<Reader<typeof Node>, 'list'>): ReadonlySet<string> {
   const nodes = list(Node).filter(node => !isVirtualNode(node));
   const sorted = nodes.toSorted((a, b) => Number(isControlPlaneNode(b)) - Number(isControlPlaneNode(a)));
-  return new Set(sorted.slice(0, mostNodes).map(({ metadata }) => metadata.name));
+  return new Set(sorted.slice(0, maxNodes).map(({ metadata }) => metadata.name));
 }
 
 interface MachineContext extends Pick<Reader<typeof Node, typeof NodeSettings>, 'derive' | 'read'> {
@@ -38,7 +38,7 @@ export function settingsOfMachine(
     return undefined;
   }
   if (!derive(inspectedNodes).has(node.metadata.name)) {
-    skip(`is not in the sample of ${mostNodes} Nodes whose machines are read`);
+    skip(`is not in the sample of ${maxNodes} Nodes whose machines are read`);
     return undefined;
   }
   const key = machineOf(node);

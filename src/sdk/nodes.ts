@@ -64,7 +64,7 @@ export function workerNodes(reader: Reader<typeof Node>): {
 }
 
 /**
- * Can workloads run although this Node fails? True if a worker Node is Ready. Also true if the Node is no worker,
+ * Can workloads run although this Node fails? True if a worker Node is Ready. Also true if the Node is not a worker,
  * because workloads do not miss such a Node.
  */
 export function hasReadyWorker(node: Node, { derive }: Pick<Reader<typeof Node>, 'derive'>): boolean {
@@ -121,7 +121,7 @@ interface PressureContext extends Pick<Reader<typeof Node>, 'derive'> {
 }
 
 /**
- * The members that the checks for MemoryPressure, DiskPressure and PIDPressure share. `taint` is the key of the taint
+ * The fields that the checks for MemoryPressure, DiskPressure and PIDPressure share. `taint` is the key of the taint
  * that the node controller adds for the condition. `events` are reasons of Node events to show as evidence.
  * https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/#node-conditions
  */

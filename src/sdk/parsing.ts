@@ -38,8 +38,8 @@ export function parseYaml(text: string): ParsedYaml {
 }
 
 /**
- * Reads a nested member of parsed YAML or JSON: `member(config, 'clientConnection', 'kubeconfig')`. Undefined: the
- * member does not exist.
+ * Reads a nested field of parsed YAML or JSON: `member(config, 'clientConnection', 'kubeconfig')`. Undefined: the
+ * field does not exist.
  */
 export function member(value: unknown, ...path: readonly string[]): unknown {
   let found = value;

@@ -2,7 +2,7 @@ import type { Container } from './pods.ts';
 import { perPart } from './text.ts';
 import type { PodSpec } from './workloads.ts';
 
-/** Members of a container that are equal in all Pods of a workload, beside its mounts. */
+/** Fields of a container that are equal in all Pods of a workload, beside its mounts. */
 const compared = [
   'name',
   'image',
@@ -66,7 +66,7 @@ const isSameTemplate = (a: TemplateSpec, b: TemplateSpec): boolean =>
   areSame(a.volumes, b.volumes, areTokens);
 
 function isSameContainer(a: TemplateContainer, b: TemplateContainer): boolean {
-  for (const member of compared) if (a[member] !== b[member]) return false;
+  for (const field of compared) if (a[field] !== b[field]) return false;
   return areSame(a.volumeMounts, b.volumeMounts, areTokens);
 }
 

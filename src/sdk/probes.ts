@@ -65,12 +65,12 @@ export function* linesOfProbes(pod: Pod, { derive }: Pick<Reader<typeof Event>, 
   const failures = derive(probeEvents)
     .of(pod)
     .filter(({ about }) => about === 'failure');
-  for (const { count, last, message } of failures.slice(-mostFailures))
+  for (const { count, last, message } of failures.slice(-maxFailures))
     yield `${last} (${plural(count, 'time')}) ${excerpt(message)}`;
 }
 
 /** Events about failed probes that are shown. The latest events are the most useful. */
-const mostFailures = 3;
+const maxFailures = 3;
 
 /** An event of the kubelet about a startup or liveness probe. */
 export interface ProbeEvent {

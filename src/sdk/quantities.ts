@@ -15,7 +15,7 @@ const decimalSuffixes = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'];
 /** Each suffix is 1024 times the suffix before it. */
 const binarySuffixes = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
 /** A number with more digits than this is too large for a quantity, or too close to 0. */
-const mostDigits = 60;
+const maxDigits = 60;
 
 /**
  * Parses a quantity such as `1500m`, `1.5Gi`, `1e3` or `2` to billionths of its unit. Smaller fractions are rounded up.
@@ -26,14 +26,14 @@ export function parseQuantity(text: string): bigint | undefined {
   const earlier = known.get(text);
   if (earlier !== undefined) return earlier;
   const amount = parse(text);
-  if (known.size >= mostKnown) known.clear();
+  if (known.size >= maxKnown) known.clear();
   if (amount !== undefined) known.set(text, amount);
   return amount;
 }
 
 /** Parsed quantities. A cluster repeats the same few hundred texts. */
 const known = new Map<string, bigint>();
-const mostKnown = 10_000;
+const maxKnown = 10_000;
 
 /** Parses a text for `parseQuantity`, which remembers the result. */
 function parse(text: string): bigint | undefined {
@@ -48,8 +48,8 @@ function parse(text: string): bigint | undefined {
   // The result has about this many digits. An exponent such as in `1e999999999` would take too long to calculate.
   const size = String(digits).length + exponent;
   let amount: bigint;
-  if (size > mostDigits) amount = largest;
-  else if (size < -mostDigits) amount = 1n;
+  if (size > maxDigits) amount = largest;
+  else if (size < -maxDigits) amount = 1n;
   else amount = timesPowerOfTen(digits * scale.factor, exponent);
   const limited = amount > largest ? largest : amount;
   return sign === '-' ? -limited : limited;

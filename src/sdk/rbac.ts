@@ -38,7 +38,7 @@ const includesAny = (list: readonly string[] | undefined, words: readonly string
 export interface ApiIdentity {
   readonly user: string;
   readonly groups: readonly string[];
-  /** Undefined if the sender is no ServiceAccount. */
+  /** Undefined if the sender is not a ServiceAccount. */
   readonly account?: { readonly namespace: string; readonly name: string };
 }
 

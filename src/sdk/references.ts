@@ -34,8 +34,8 @@ interface KeyedSource {
 
 type Volume = NonNullable<PodSpec['volumes']>[number];
 
-/** The members of a Pod spec that refer to each kind. */
-const members = {
+/** The fields of a Pod spec that refer to each kind. */
+const fields = {
   ConfigMap: { ofKey: 'configMapKeyRef', ofAll: 'configMapRef', ofVolume: 'configMap' },
   Secret: { ofKey: 'secretKeyRef', ofAll: 'secretRef', ofVolume: 'secret' },
 } as const;
@@ -46,7 +46,7 @@ const members = {
  * https://kubernetes.io/docs/concepts/configuration/configmap/#using-configmaps
  * https://kubernetes.io/docs/concepts/configuration/secret/#using-a-secret
  */
-export function keyedReferences(spec: TemplateSpec, kind: keyof typeof members): readonly KeyedReference[] {
+export function keyedReferences(spec: TemplateSpec, kind: keyof typeof fields): readonly KeyedReference[] {
   const references = referencesOfTemplate[kind](spec);
   const tokenVolume = references.some(({ volume }) => volume !== undefined)
     ? tokenVolumeOf(templateOf(spec))
@@ -64,7 +64,7 @@ const referencesOfTemplate = {
   Secret: perTemplate(spec => referencesIn(spec, 'Secret')),
 } as const;
 
-function referencesIn(spec: TemplateSpec, kind: keyof typeof members): readonly KeyedReference[] {
+function referencesIn(spec: TemplateSpec, kind: keyof typeof fields): readonly KeyedReference[] {
   const containers = [...(spec.initContainers ?? []), ...(spec.containers ?? [])];
   return [
     ...containers.flatMap(container => referencesOfVariables(container, kind)),
@@ -75,9 +75,9 @@ function referencesIn(spec: TemplateSpec, kind: keyof typeof members): readonly 
 /** The references in `env` and `envFrom` of a container. */
 function referencesOfVariables(
   { name: container = '', env, envFrom = [] }: TemplateContainer,
-  kind: keyof typeof members,
+  kind: keyof typeof fields,
 ): readonly KeyedReference[] {
-  const { ofKey, ofAll } = members[kind];
+  const { ofKey, ofAll } = fields[kind];
   const users = [container];
   const found: KeyedReference[] = [];
   for (const { name, valueFrom } of env ? variablesWithSource(env) : []) {
@@ -97,10 +97,10 @@ function referencesOfVariables(
 function referencesOfVolume(
   volume: Volume,
   containers: readonly TemplateContainer[],
-  kind: keyof typeof members,
+  kind: keyof typeof fields,
 ): readonly KeyedReference[] {
   const direct = kind === 'Secret' ? secretOf(volume) : volume.configMap;
-  const projected = (volume.projected?.sources ?? []).map(source => source[members[kind].ofVolume]);
+  const projected = (volume.projected?.sources ?? []).map(source => source[fields[kind].ofVolume]);
   const sources = [direct, ...projected].filter(source => source !== undefined);
   if (sources.length === 0) return [];
   const mounting = containers.filter(({ volumeMounts }) => volumeMounts?.some(({ name }) => name === volume.name));

@@ -167,7 +167,7 @@ function isAddedToPod(
 
 /**
  * Do two long words differ in only one or two letters, such as `replca` and `replica`? Words that differ in digits are
- * not misspelt, because numbers distinguish the members of a group.
+ * not misspelt, because numbers distinguish the fields of a group.
  */
 function isMisspelt(word: string, other: string): boolean {
   const shorter = Math.min(word.length, other.length);

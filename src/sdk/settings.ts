@@ -9,7 +9,7 @@ export interface Settings {
   readonly targetVersion?: string;
   /** The end of all DNS names in the cluster. */
   readonly clusterDomain: string;
-  /** The place of cluster DNS: the namespace and the name of its Service, and the labels of its Pods. */
+  /** The location of cluster DNS: the namespace and the name of its Service, and the labels of its Pods. */
   readonly dns: { readonly namespace: string; readonly service: string; readonly labels: Labels };
   /** The schedulers that run in the cluster. Pods name a scheduler in `spec.schedulerName`. */
   readonly schedulers: readonly string[];

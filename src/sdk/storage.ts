@@ -95,7 +95,7 @@ export const pinnedVolumes = (
  * https://kubernetes.io/docs/concepts/storage/volumes/#csi-driver-migration
  */
 const migrations = [
-  // Each row: the member of a volume, the name of the plugin, and the driver.
+  // Each row: the field of a volume, the name of the plugin, and the driver.
   ['awsElasticBlockStore', 'kubernetes.io/aws-ebs', 'ebs.csi.aws.com'],
   ['azureDisk', 'kubernetes.io/azure-disk', 'disk.csi.azure.com'],
   ['azureFile', 'kubernetes.io/azure-file', 'file.csi.azure.com'],
@@ -113,7 +113,7 @@ export function migratedDriver(plugin: string): string | undefined {
 
 /** The source of a volume, in the spec of a Pod or of a PersistentVolume. */
 export type VolumeSource = { readonly csi?: { readonly driver?: string | undefined } | undefined } & {
-  readonly [member in (typeof migrations)[number][0]]?: object | undefined;
+  readonly [field in (typeof migrations)[number][0]]?: object | undefined;
 };
 
 /**
@@ -122,7 +122,7 @@ export type VolumeSource = { readonly csi?: { readonly driver?: string | undefin
  */
 export function csiDriverOf(source: VolumeSource, csiNode: CSINode | undefined): string | undefined {
   if (source.csi) return source.csi.driver ?? '(unnamed)';
-  const [, plugin, driver] = migrations.find(([member]) => source[member]) ?? [];
+  const [, plugin, driver] = migrations.find(([field]) => source[field]) ?? [];
   if (!plugin) return undefined;
   if (!csiNode) return driver;
   const migrated = csiNode.metadata.annotations?.['storage.alpha.kubernetes.io/migrated-plugins'] ?? '';

@@ -22,21 +22,21 @@ export const shifted = (time: string, by: number): string =>
   new Date(Date.parse(time) + by).toISOString().replace('.000Z', 'Z');
 
 /**
- * When a top-level member such as `spec` was last written (RFC 3339). The newest entry of `managedFields` that owns a
- * part of the member gives the time.
+ * When a top-level field such as `spec` was last written (RFC 3339). The newest entry of `managedFields` that owns a
+ * part of the field gives the time.
  *
  * Undefined: no entry says so, as in dumps of `kubectl get`. The current state may then be younger than the object.
  * https://kubernetes.io/docs/reference/using-api/server-side-apply/#field-management
  */
-export const lastManaged = ({ managedFields = [] }: Metadata, member: string): string | undefined =>
-  latest(managedFields.filter(({ owns }) => owns.includes(member)).flatMap(({ time }) => time ?? []));
+export const lastManaged = ({ managedFields = [] }: Metadata, field: string): string | undefined =>
+  latest(managedFields.filter(({ owns }) => owns.includes(field)).flatMap(({ time }) => time ?? []));
 
 /**
- * When a top-level member such as `spec` was last written (RFC 3339). If the object does not say, as in dumps of
+ * When a top-level field such as `spec` was last written (RFC 3339). If the object does not say, as in dumps of
  * `kubectl get`, the creation time of the object.
  */
-export const lastWritten = (metadata: Metadata, member: string): string | undefined =>
-  lastManaged(metadata, member) ?? metadata.creationTimestamp;
+export const lastWritten = (metadata: Metadata, field: string): string | undefined =>
+  lastManaged(metadata, field) ?? metadata.creationTimestamp;
 
 /** Milliseconds that an event can take to reach the API server, because a client retries for two minutes. */
 const longestDelivery = 120_000;

@@ -58,7 +58,7 @@ function decoded(object: RawObject, resource: AnyResource, keeps: ReadonlySet<st
 }
 
 /**
- * Like `read` of a fixture, but synchronous. A document is an object of kind `Document` with the members `document`
+ * Like `read` of a fixture, but synchronous. A document is an object of kind `Document` with the fields `document`
  * (the id), `key`, and `text` or `json`. `status` is the HTTP status of the answer. Default: 200.
  */
 export function readFixture(objects: readonly RawObject[], request: DocumentRequest): DocumentAnswer {

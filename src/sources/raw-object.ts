@@ -1,7 +1,7 @@
 import { Cluster } from '../resources/cluster.ts';
 import { type AnyResource, apiVersionOf, kindOf } from '../resources/resource.ts';
 
-/** An object before decoding. Its members can have any type. */
+/** An object before decoding. Its fields can have any type. */
 export interface RawObject {
   readonly kind?: unknown;
   readonly apiVersion?: unknown;
@@ -14,7 +14,7 @@ export interface RawObject {
         readonly ownerReferences?: unknown;
       }
     | undefined;
-  readonly [member: string]: unknown;
+  readonly [field: string]: unknown;
 }
 
 /** Is this an object of the resource, by kind and API version? A `Cluster` in a fixture has no API version. */

@@ -28,9 +28,9 @@ export interface Contract<Id extends string = string> {
   /** Settings of the cluster by name of the fixture. All other settings have their defaults. */
   readonly settings?: { readonly [fixture: string]: Partial<Settings> };
   /**
-   * Places of values, such as `Node spec.taints`, each with the reason why a cluster without this value is healthy. If
+   * Paths of values, such as `Node spec.taints`, each with the reason why a cluster without this value is healthy. If
    * any other value is missing, a failing fixture must not become pass or not-applicable. `place-pattern.ts` explains
-   * how a row can name several places.
+   * how a row can name several paths.
    */
   readonly healthyWithout?: Readonly<Record<string, string>>;
   /** The reason why no scenario in clusters/scenarios/ causes this failure on a real cluster. */

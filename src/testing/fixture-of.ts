@@ -31,7 +31,6 @@ export function fixtureOf(
   return Number.isFinite(lastSeen) ? trim(check, [...objects, ...documentObjects], lastSeen + age) : undefined;
 }
 
-/** A document as an object of a fixture. */
 const documentObject = (
   document: string,
   key: unknown,

@@ -28,7 +28,6 @@ export interface Conditions {
   readonly settings?: Partial<Settings> | undefined;
 }
 
-/** The conditions that a contract gives one of its fixtures. */
 export const conditionsOf = ({ options, settings }: Contract, fixture: string): Conditions => ({
   options: options?.[fixture],
   settings: settings?.[fixture],
@@ -73,20 +72,20 @@ export function examine(
   const resources = new Map([...readsOf(check), ...decorating].map(resource => [resource.id, resource]));
   const tables = [...resources.values()].map(resource => new Table(change(collectOrGap(objects, resource, keeps))));
   const documents = new DocumentTable();
-  const terms = {
+  const examineOptions = {
     settings: { ...defaultSettings, ...settings },
     options: parseOptions(check, options),
     timeout: limit,
     id: 'contract',
   };
   const reader = new EvidenceReader(tables, documents);
-  let judged: Examination | undefined;
+  let examination: Examination | undefined;
   // If the check asks for documents, the check goes on with these documents, as in a real run.
   for (let round = 0; ; round++) {
     if (round === rounds) documents.close();
-    judged = examineCheck(check, reader, terms, judged);
-    if (judged.wants.length === 0) return judged;
-    for (const want of judged.wants) documents.add(want, answer(want, readFixture(objects, want)));
+    examination = examineCheck(check, reader, examineOptions, examination);
+    if (examination.wants.length === 0) return examination;
+    for (const want of examination.wants) documents.add(want, answer(want, readFixture(objects, want)));
   }
 }
 

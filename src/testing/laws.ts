@@ -22,7 +22,7 @@ export type Law = readonly [name: string, holds: () => void];
 /** The objects of each fixture, by name of the fixture. */
 export type Fixtures = ReadonlyMap<string, readonly RawObject[]>;
 
-/** The time limit of one law, milliseconds. A law can judge a fixture thousands of times. */
+/** The time limit of one law, milliseconds. A law can examine a fixture thousands of times. */
 const lawLimit = 120_000;
 
 /**
@@ -88,11 +88,11 @@ class TestedCheck {
   /** The names of the fixtures for which the check must fail. */
   readonly failing: readonly string[];
   /**
-   * What `healthyWithout` of the contract lists: members that a healthy object may lack, such as `Pod status`. Each has a
-   * pattern that matches the paths of these members.
+   * What `healthyWithout` of the contract lists: fields that a healthy object may lack, such as `Pod status`. Each has a
+   * pattern that matches the paths of these fields.
    */
   readonly healthyWithout: readonly { readonly row: string; readonly pattern: RegExp }[];
-  readonly #placesGoodWithout = new Map<string, ReadonlySet<string>>();
+  readonly #pathsGoodWithout = new Map<string, ReadonlySet<string>>();
 
   constructor(checkWithContract: Proven, fixtures: Fixtures) {
     this.check = checkWithContract.check;
@@ -111,7 +111,7 @@ class TestedCheck {
   }
 
   /** Runs the check on a fixture. `tampering` changes the evidence first. */
-  judgeFixture(fixture: string, tampering: Tampering = {}): Judgement {
+  examineFixture(fixture: string, tampering: Tampering = {}): Judgement {
     return judge(this.check, this.objectsOf(fixture), conditionsOf(this.contract, fixture), tampering);
   }
 
@@ -121,25 +121,25 @@ class TestedCheck {
   }
 
   /**
-   * The places of values without which a failing fixture becomes pass or not-applicable. Removes each value that the
+   * The paths of values without which a failing fixture becomes pass or not-applicable. Removes each value that the
    * check reads, or sets the value to null, and runs the check again. The result is kept, because this takes long.
    */
-  placesGoodWithout(fixture: string): ReadonlySet<string> {
-    const known = this.#placesGoodWithout.get(fixture);
+  pathsGoodWithout(fixture: string): ReadonlySet<string> {
+    const known = this.#pathsGoodWithout.get(fixture);
     if (known) return known;
-    const places = new Set<string>();
+    const fieldPaths = new Set<string>();
     const objects = this.objectsOf(fixture);
     for (const { object, path } of this.valuesRead(fixture)) {
-      const place = placeOf(object, path);
+      const fieldPath = fieldPathOf(object, path);
       for (const changed of [removed(object, path), nulled(object, path)]) {
         const changedObjects = objects.map(other => (other === object ? changed : other));
         const { verdict, error } = judge(this.check, changedObjects, conditionsOf(this.contract, fixture)).result;
-        ok(!error, `${fixture} without ${place} throws: ${error?.message}`);
-        if (isGood(verdict)) places.add(place);
+        ok(!error, `${fixture} without ${fieldPath} throws: ${error?.message}`);
+        if (isGood(verdict)) fieldPaths.add(fieldPath);
       }
     }
-    this.#placesGoodWithout.set(fixture, places);
-    return places;
+    this.#pathsGoodWithout.set(fixture, fieldPaths);
+    return fieldPaths;
   }
 }
 
@@ -152,7 +152,7 @@ function assertFixturesMatchContract({ fixtures, verdicts }: TestedCheck): void 
 
 /** Compares the verdict, and for a failing fixture also all findings. */
 function assertResultMatchesContract(tested: TestedCheck, fixture: string, verdict: Verdict): void {
-  const { result } = tested.judgeFixture(fixture);
+  const { result } = tested.examineFixture(fixture);
   ok(result.verdict === verdict, `the verdict is ${result.verdict}: ${explain(result)}`);
   if (verdict !== 'fail') return;
   const expected = (tested.contract.fail as Record<string, readonly Expected<string>[]>)[fixture] ?? [];
@@ -186,7 +186,7 @@ function assertFixtureForEachVerdict({ check, contract, failing }: TestedCheck):
 }
 
 function assertEachMessageIsReported(tested: TestedCheck): void {
-  const reported = [...tested.fixtures.keys()].flatMap(fixture => tested.judgeFixture(fixture).judged.reported);
+  const reported = [...tested.fixtures.keys()].flatMap(fixture => tested.examineFixture(fixture).judged.reported);
   const messages = new Set(reported.map(({ message }) => message));
   assertNone(
     minus(Object.keys(tested.check.messages), messages).map(message => `no fixture gets the message ${message}`),
@@ -202,7 +202,7 @@ function assertEachReadIsNeeded(tested: TestedCheck): void {
   const fixtures = [...tested.verdicts.keys()];
   const assertNeeded = (id: string, tampering: Tampering): void =>
     ok(
-      fixtures.some(fixture => tested.judgeFixture(fixture, tampering).result.gaps.length > 0),
+      fixtures.some(fixture => tested.examineFixture(fixture, tampering).result.gaps.length > 0),
       `${id} is declared and no fixture needs it: an unused read requires an unused permission`,
     );
   for (const { id } of readsOf(tested.check)) assertNeeded(id, { change: blind(id, 'forbidden') });
@@ -227,7 +227,7 @@ function assertFixtureWithOnlySubjects({ check, fixtures }: TestedCheck): void {
 function assertReportsAreDistinct(tested: TestedCheck): void {
   for (const fixture of tested.fixtures.keys()) {
     const names = tested
-      .judgeFixture(fixture)
+      .examineFixture(fixture)
       .judged.reported.map(({ on, message, key }) => `${formatRef(on)} ${message} ${key ?? ''}`);
     assertNone(minus(names, new Set(names)).map(name => `${fixture}: reported more than once: ${name}`));
   }
@@ -245,7 +245,7 @@ function assertGapsImproveNoVerdict(tested: TestedCheck, isQuick: boolean): void
         ...decidingDocumentsOf(tested.check).map(({ id }) => [id, { answer: unread(id, reason) }] as const),
       ];
       for (const [id, tampering] of tamperings) {
-        const { result } = tested.judgeFixture(fixture, tampering);
+        const { result } = tested.examineFixture(fixture, tampering);
         ok(
           result.verdict === verdict || result.verdict === 'inconclusive',
           `${fixture} is ${verdict}, and ${result.verdict} when ${id} is ${reason}`,
@@ -261,7 +261,7 @@ function assertGapsImproveNoVerdict(tested: TestedCheck, isQuick: boolean): void
 function assertOnlyDecidingReadsLoseFindings(tested: TestedCheck): void {
   const subjects = new Set(subjectsOf(tested.check).map(({ id }) => id));
   const objectsWithFindings = (fixture: string, tampering?: Tampering): readonly string[] =>
-    tested.judgeFixture(fixture, tampering).result.findings.map(({ on }) => formatRef(on));
+    tested.examineFixture(fixture, tampering).result.findings.map(({ on }) => formatRef(on));
   for (const resource of readsOf(tested.check).filter(({ id }) => !subjects.has(id))) {
     const lost = tested.failing.flatMap(fixture => {
       const kept = objectsWithFindings(fixture, { change: blind(resource.id, 'forbidden') });
@@ -298,7 +298,7 @@ function canChangeOutcome(resource: AnyResource, { check, contract, fixtures }: 
 function assertUnreadSubjectsAreNoticed(tested: TestedCheck): void {
   for (const fixture of tested.verdicts.keys())
     for (const { id } of subjectsOf(tested.check)) {
-      const { verdict } = tested.judgeFixture(fixture, { change: blind(id, 'forbidden') }).result;
+      const { verdict } = tested.examineFixture(fixture, { change: blind(id, 'forbidden') }).result;
       ok(verdict === 'inconclusive' || verdict === 'fail', `${fixture} is ${verdict} when ${id} is forbidden`);
     }
 }
@@ -308,8 +308,8 @@ function assertUnreadSubjectsAreNoticed(tested: TestedCheck): void {
  * masked, a failing fixture must never become good.
  */
 function assertVerdictNeedsEachValue(tested: TestedCheck, fixture: string): void {
-  const unlisted = [...tested.placesGoodWithout(fixture)].filter(
-    place => !tested.healthyWithout.some(({ pattern }) => pattern.test(place)),
+  const unlisted = [...tested.pathsGoodWithout(fixture)].filter(
+    fieldPath => !tested.healthyWithout.some(({ pattern }) => pattern.test(fieldPath)),
   );
   ok(
     unlisted.length === 0,
@@ -318,16 +318,18 @@ function assertVerdictNeedsEachValue(tested: TestedCheck, fixture: string): void
   for (const { object, path } of tested.valuesRead(fixture)) {
     // A document has no masked parts: the check sees the whole document or nothing.
     if (object.kind === 'Document') continue;
-    const { verdict, error } = tested.judgeFixture(fixture, { change: mask(object, path, tested.check.keeps) }).result;
-    const place = placeOf(object, path);
-    ok(!isGood(verdict), `${fixture} is ${verdict} when ${place} is masked`);
-    ok(!error, `${fixture} with ${place} masked throws: ${error?.message}`);
+    const { verdict, error } = tested.examineFixture(fixture, {
+      change: mask(object, path, tested.check.keeps),
+    }).result;
+    const fieldPath = fieldPathOf(object, path);
+    ok(!isGood(verdict), `${fixture} is ${verdict} when ${fieldPath} is masked`);
+    ok(!error, `${fixture} with ${fieldPath} masked throws: ${error?.message}`);
   }
 }
 
 function assertEachHealthyWithoutIsNeeded(tested: TestedCheck): void {
-  const places = tested.failing.flatMap(fixture => [...tested.placesGoodWithout(fixture)]);
-  const idle = tested.healthyWithout.filter(({ pattern }) => !places.some(place => pattern.test(place)));
+  const fieldPaths = tested.failing.flatMap(fixture => [...tested.pathsGoodWithout(fixture)]);
+  const idle = tested.healthyWithout.filter(({ pattern }) => !fieldPaths.some(fieldPath => pattern.test(fieldPath)));
   assertNone(idle.map(({ row }) => `no failing fixture stops failing without ${row}`));
 }
 
@@ -352,8 +354,8 @@ function minus(names: Iterable<string>, others: Iterable<string>): readonly stri
   return rest;
 }
 
-/** The place of a value, as `healthyWithout` names places: `Pod spec.volumes[].name`. */
-const placeOf = (object: RawObject, path: Path): string => `${String(object.kind)} ${pathWithoutIndexes(path)}`;
+/** The path of a value, as `healthyWithout` names paths: `Pod spec.volumes[].name`. */
+const fieldPathOf = (object: RawObject, path: Path): string => `${String(object.kind)} ${pathWithoutIndexes(path)}`;
 
 const isGood = (verdict: Verdict): boolean => verdict === 'pass' || verdict === 'not-applicable';
 

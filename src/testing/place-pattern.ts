@@ -2,21 +2,21 @@
 const kindAndPath = /^(\S+) (\*\*\.)?(.*?)(\.\*\*)?$/;
 
 /**
- * Builds the pattern of the places that a row of `healthyWithout` matches. A place is a kind and a path:
+ * Builds the pattern of the paths that a row of `healthyWithout` matches. A path begins with a kind:
  * `Pod spec.volumes[].name`.
  *
  * | Row | Matches |
  * | --- | --- |
- * | `Pod spec.volumes` | this place |
- * | `Pod spec.affinity.**` | this place, and all places below |
- * | `* spec.replicas` | the place in objects of every kind |
+ * | `Pod spec.volumes` | this path |
+ * | `Pod spec.affinity.**` | this path, and all paths below |
+ * | `* spec.replicas` | the path in objects of every kind |
  * | `Pod **.volumes` | every path that ends with `volumes` |
  * | `Pod spec.(volumes[].configMap)` | each step: `spec.volumes`, `spec.volumes[]` and `spec.volumes[].configMap` |
  */
 export function placePattern(row: string): RegExp {
   const [, kind = '', starsBefore, path = '', starsAfter] = kindAndPath.exec(row) ?? [];
   const kindPattern = kind === '*' ? '\\S+' : escape(kind);
-  // Text in parentheses names several places. All other text names one.
+  // Text in parentheses names several paths. All other text names one.
   const parts = path
     .split(/(\([^()]+\))/)
     .map(part => (part.startsWith('(') ? patternOfSteps(part.slice(1, -1)) : escape(part)));

@@ -4,8 +4,8 @@ import type { AnyObject } from '../evidence/table.ts';
 export type Path = readonly (string | number)[];
 
 /**
- * Copies a decoded object. When code reads a member of the copy, the copy calls `onRead` with the path of the member. A
- * masked member still throws. The copy is frozen, like the original.
+ * Copies a decoded object. When code reads a field of the copy, the copy calls `onRead` with the path of the field. A
+ * masked field still throws. The copy is frozen, like the original.
  */
 export function spy(object: AnyObject, onRead: (path: Path) => void): AnyObject {
   return copy(object, []) as AnyObject;
@@ -16,12 +16,12 @@ export function spy(object: AnyObject, onRead: (path: Path) => void): AnyObject 
     for (const key of Object.keys(value)) {
       const descriptor = Object.getOwnPropertyDescriptor(value, key);
       if (!descriptor) continue;
-      const pathOfMember = [...path, Array.isArray(value) ? Number(key) : key];
-      // Masked members have a getter that throws. The copy calls this getter only when the member is read.
-      const member = descriptor.get ? undefined : copy(descriptor.value, pathOfMember);
+      const pathOfField = [...path, Array.isArray(value) ? Number(key) : key];
+      // Masked fields have a getter that throws. The copy calls this getter only when the field is read.
+      const field = descriptor.get ? undefined : copy(descriptor.value, pathOfField);
       const get = (): unknown => {
-        onRead(pathOfMember);
-        return descriptor.get ? descriptor.get.call(value) : member;
+        onRead(pathOfField);
+        return descriptor.get ? descriptor.get.call(value) : field;
       };
       Object.defineProperty(target, key, { get, enumerable: true, configurable: true });
     }

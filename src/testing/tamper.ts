@@ -10,7 +10,7 @@ import type { RawObject } from '../sources/raw-object.ts';
 import { type Conditions, examine } from './judge.ts';
 import { type Path, spy } from './spy.ts';
 
-/** Members that identify an object. The laws never mask or remove these members, because objects are found by them. */
+/** Fields that identify an object. The laws never mask or remove these fields, because objects are found by them. */
 const identity = new Set(['kind', 'apiVersion', 'metadata', 'metadata.name', 'metadata.namespace']);
 
 /** The namespaces in which a fixture has objects. */
@@ -48,8 +48,8 @@ export const unread =
 export const mask =
   (object: RawObject, path: Path, keeps: readonly string[] = []) =>
   (collected: Collected): Collected => {
-    const place = path.map(part => `["${part}"]`).join('');
-    const masks = [...(collected.resource.masks ?? []), place];
+    const maskPath = path.map(part => `["${part}"]`).join('');
+    const masks = [...(collected.resource.masks ?? []), maskPath];
     // `ConfigMap kube-system/coredns data.Corefile` keeps the value at the path `data.Corefile`.
     const otherKeeps = keeps.filter(kept => !segments(kept).join('.').endsWith(path.join('.')));
     const decodeMasked = (): AnyObject =>
@@ -66,31 +66,27 @@ const isDecodedFrom = ({ kind, metadata }: RawObject, decoded: AnyObject): boole
   metadata?.namespace === decoded.metadata.namespace;
 
 /** A value that a check reads: the object in the fixture, and the path in this object. */
-interface PlaceRead {
+interface PathRead {
   readonly object: RawObject;
   readonly path: Path;
 }
 
-/** Finds every value that a check reads in a fixture, except the members in `identity`. */
-export function pathsRead(
-  check: AnyCheck,
-  objects: readonly RawObject[],
-  conditions: Conditions,
-): readonly PlaceRead[] {
-  /** By the name of the object and the path, so that each place is listed once. */
-  const places = new Map<string, PlaceRead>();
+/** Finds every value that a check reads in a fixture, except the fields in `identity`. */
+export function pathsRead(check: AnyCheck, objects: readonly RawObject[], conditions: Conditions): readonly PathRead[] {
+  /** By the name of the object and the path, so that each path is listed once. */
+  const pathsRead = new Map<string, PathRead>();
   const watchObject = (decoded: AnyObject): AnyObject =>
     spy(decoded, path => {
       if (identity.has(path.join('.'))) return;
       const object = objects.find(candidate => isDecodedFrom(candidate, decoded));
       if (object && valueAt(object, path) !== undefined)
-        places.set(`${formatRef(toRef(decoded))} ${path.join('.')}`, { object, path });
+        pathsRead.set(`${formatRef(toRef(decoded))} ${path.join('.')}`, { object, path });
     });
   const watchDocument = (want: DocumentRequest, answered: DocumentAnswer): DocumentAnswer => {
     const object = documentIn(objects, want);
     if (!object || !answered.answer?.json) return answered;
     const json = spy(answered.answer.json as AnyObject, path =>
-      places.set(`${nameOf(want)} ${path.join('.')}`, { object, path: ['json', ...path] }),
+      pathsRead.set(`${nameOf(want)} ${path.join('.')}`, { object, path: ['json', ...path] }),
     );
     return { ...answered, answer: { ...answered.answer, json } };
   };
@@ -98,7 +94,7 @@ export function pathsRead(
     change: collected => ({ ...collected, objects: collected.objects.map(watchObject) }),
     answer: watchDocument,
   });
-  return [...places.values()];
+  return [...pathsRead.values()];
 }
 
 /** The value at a path. Undefined: a part of the path does not exist. */

@@ -7,7 +7,7 @@ import type { Path } from './spy.ts';
 import { pathsRead } from './tamper.ts';
 
 /**
- * Reduces recorded objects to a small fixture. Removes objects and members that the check does not need for the same
+ * Reduces recorded objects to a small fixture. Removes objects and fields that the check does not need for the same
  * findings. Undefined: the check does not fail on these objects, for example because the finding needs a second look.
  *
  * `seen` is the time of the recording, milliseconds since the epoch. All times in the objects are moved, so that `seen`
@@ -57,11 +57,11 @@ function fewest<T>(items: readonly T[], isEnough: (some: readonly T[]) => boolea
   return rest;
 }
 
-/** Members of metadata that a fixture rarely needs. */
+/** Fields of metadata that a fixture rarely needs. */
 const rarelyNeeded = ['managedFields', 'uid', 'resourceVersion', 'generation', 'generateName', 'selfLink'];
 
 /**
- * Reduces an object to its name and the members that the check reads. `keepsMetadata` also keeps labels and owners,
+ * Reduces an object to its name and the fields that the check reads. `keepsMetadata` also keeps labels and owners,
  * because findings on objects of one controller are joined.
  */
 function reduced(
@@ -79,7 +79,7 @@ function reduced(
   const pathsInMetadata = pathsInObject.filter(([first]) => first === 'metadata').map(path => path.slice(1));
   const { metadata = {}, ...rest } = object;
   const { name, namespace } = metadata;
-  const { apiVersion, kind, ...members } = pick(rest, [...pathsInObject, ['apiVersion'], ['kind']]) as RawObject;
+  const { apiVersion, kind, ...fields } = pick(rest, [...pathsInObject, ['apiVersion'], ['kind']]) as RawObject;
   return {
     ...(apiVersion !== undefined && { apiVersion }),
     kind,
@@ -90,30 +90,30 @@ function reduced(
       ...(!keepsMetadata && pathsInMetadata.length > 0 && (pick(metadata, pathsInMetadata) as object)),
     },
     // Decoding refuses some objects without `spec`, such as a Service. An empty `spec` is enough.
-    ...('spec' in rest && !('spec' in members) && { spec: {} }),
-    ...members,
+    ...('spec' in rest && !('spec' in fields) && { spec: {} }),
+    ...fields,
   };
 }
 
 const without = (object: object, names: readonly string[]): object =>
   Object.fromEntries(Object.entries(object).filter(([name]) => !names.includes(name)));
 
-/** Copies only the members at these paths. If no path leads into a value, the whole value is copied. */
+/** Copies only the fields at these paths. If no path leads into a value, the whole value is copied. */
 function pick(value: unknown, paths: readonly Path[]): unknown {
   const innerPaths = paths.filter(path => path.length > 0);
   if (typeof value !== 'object' || value === null || innerPaths.length === 0) return value;
-  const pickMember = (key: string | number, member: unknown): unknown =>
+  const pickField = (key: string | number, field: unknown): unknown =>
     pick(
-      member,
+      field,
       innerPaths.filter(([first]) => first === key).map(path => path.slice(1)),
     );
   const firstSteps = new Set(innerPaths.map(([first]) => first));
   if (Array.isArray(value))
-    return value.flatMap((item, index) => (firstSteps.has(index) ? [pickMember(index, item)] : []));
+    return value.flatMap((item, index) => (firstSteps.has(index) ? [pickField(index, item)] : []));
   return Object.fromEntries(
     Object.entries(value)
       .filter(([key]) => firstSteps.has(key))
-      .map(([key, member]) => [key, pickMember(key, member)]),
+      .map(([key, field]) => [key, pickField(key, field)]),
   );
 }
 
@@ -127,5 +127,5 @@ function withMovedTimes(value: unknown, milliseconds: number): unknown {
     );
   if (Array.isArray(value)) return value.map(item => withMovedTimes(item, milliseconds));
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, withMovedTimes(member, milliseconds)]));
+  return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, withMovedTimes(field, milliseconds)]));
 }

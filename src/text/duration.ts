@@ -3,7 +3,7 @@ export type Duration = `${number}${'s' | 'm' | 'h'}` | `${number}h${number}m` | 
 
 const millisecondsOf = { h: 3_600_000, m: 60_000, s: 1_000, ms: 1 } as const;
 
-/** Returns milliseconds, or undefined if the text is no Go duration such as `90s`, `1h30m` or `500ms`. */
+/** Returns milliseconds, or undefined if the text is not a Go duration such as `90s`, `1h30m` or `500ms`. */
 export function parseDuration(text: string): number | undefined {
   if (text === '0') return 0;
   if (!/^(\d+(\.\d+)?(h|ms|m|s))+$/.test(text)) return undefined;

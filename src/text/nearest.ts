@@ -12,8 +12,8 @@ export function nearest(name: string, known: readonly string[]): string | undefi
   if (completed !== undefined) return completed;
   const best = closest(name, known);
   const isShort = name.length < 5 && sortedLetters(name) !== sortedLetters(best);
-  const mostDifferences = isShort ? 1 : Math.max(2, Math.floor(best.length / 2));
-  return distance(name, best) <= mostDifferences ? best : undefined;
+  const maxDifferences = isShort ? 1 : Math.max(2, Math.floor(best.length / 2));
+  return distance(name, best) <= maxDifferences ? best : undefined;
 }
 
 const sortedLetters = (text: string): string => Array.from(text).toSorted().join('');

@@ -28,12 +28,12 @@ export function applyWaivers(
 function waive(result: CheckResult, waivers: readonly RunWaiver[], { failOn, onlyNew }: WaiverOptions): CheckResult {
   const findings = result.findings.map(finding => {
     const [first] = useWaivers(waivers, waiver => waiver.coversFinding(finding));
-    return first ? { ...finding, waiver: first.terms } : finding;
+    return first ? { ...finding, waiver: first.summary } : finding;
   });
   const waiverOfGaps = waiverOfAllGaps(result, waivers);
   // Waivers accept gaps, but not an error of the check itself.
   const isAccepted = waiverOfGaps !== undefined && result.error === undefined;
-  const waived = { ...result, findings, ...(isAccepted && { waiver: waiverOfGaps.terms }) };
+  const waived = { ...result, findings, ...(isAccepted && { waiver: waiverOfGaps.summary }) };
   return withGate({ ...waived, verdict: verdictOf(waived) }, failOn, onlyNew);
 }
 

@@ -1,6 +1,6 @@
 import type { Ref } from '../resources/resource.ts';
 
-/** The member `on` of a waiver: the objects that the waiver covers. */
+/** The field `on` of a waiver: the objects that the waiver covers. */
 export interface ObjectPattern {
   readonly kind: string;
   /** Absent: the pattern matches only objects without a namespace. */

@@ -32,16 +32,16 @@ export async function readWaivers(path: string, checks: Checks): Promise<readonl
 export const resolveWaivers = (file: PlacedFile, entries: readonly WaiverEntry[], checks: Checks): readonly Waiver[] =>
   entries.map((entry, i) => resolve(file, entry, i, checks));
 
-/** Validates one waiver, and adds its place in the file and the ids of its checks. */
+/** Validates one waiver, and adds its position in the file and the ids of its checks. */
 function resolve(file: PlacedFile, entry: WaiverEntry, index: number, checks: Checks): Waiver {
   const { check, on, message, verdict, of, until } = entry;
-  /** The error for a wrong member: `waivers.0.check matches none of the 90 known checks, found "node/redy"`. */
-  const refused = (member: keyof WaiverEntry, expected: string, known: readonly string[] = []): Error => {
-    const found = String(entry[member]);
+  /** The error for a wrong field: `waivers.0.check matches none of the 90 known checks, found "node/redy"`. */
+  const refused = (field: keyof WaiverEntry, expected: string, known: readonly string[] = []): Error => {
+    const found = String(entry[field]);
     const best = nearest(found, known);
     return failure('ERR_WAIVER_INVALID', {
-      place: file.place(['waivers', index, member], 'value'),
-      reason: `waivers.${index}.${member} ${expected}, found ${JSON.stringify(found)}${best ? `; did you mean "${best}"?` : ''}`,
+      place: file.place(['waivers', index, field], 'value'),
+      reason: `waivers.${index}.${field} ${expected}, found ${JSON.stringify(found)}${best ? `; did you mean "${best}"?` : ''}`,
     });
   };
   const knownIds = Object.keys(checks);
@@ -63,9 +63,9 @@ function resolve(file: PlacedFile, entry: WaiverEntry, index: number, checks: Ch
   if (message !== undefined && !messages.includes(message))
     throw refused('message', `must be one of ${messages.join(', ')}`, messages);
   // `message` and `key` select findings. With `verdict`, a waiver covers gaps instead.
-  for (const member of ['message', 'key'] as const)
-    if (verdict !== undefined && entry[member] !== undefined)
-      throw refused(member, 'selects a finding, and cannot be combined with verdict: inconclusive');
+  for (const field of ['message', 'key'] as const)
+    if (verdict !== undefined && entry[field] !== undefined)
+      throw refused(field, 'selects a finding, and cannot be combined with verdict: inconclusive');
   // `of` selects gaps by their resource. `on` selects undecided objects.
   if (of !== undefined && on !== undefined)
     throw refused('of', 'selects a gap, and "on" selects an undecided object: write two waivers');

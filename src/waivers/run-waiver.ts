@@ -42,7 +42,7 @@ export class RunWaiver {
     else if (now.to < this.end) this.state = 'in-force';
   }
 
-  get terms(): Waived {
+  get summary(): Waived {
     const { reason, owner, until } = this.waiver;
     return { reason, owner, until };
   }

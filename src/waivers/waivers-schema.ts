@@ -5,7 +5,7 @@ type JsonSchema = { readonly [keyword: string]: unknown };
 /** The schema of a text that must not be blank. */
 const text = (description: string): JsonSchema => ({ type: 'string', pattern: notBlank, description });
 
-/** The schema of the member `waivers`, in a file of waivers and in the configuration. */
+/** The schema of the field `waivers`, in a file of waivers and in the configuration. */
 export const waiverList: JsonSchema = {
   type: 'array',
   description: 'Findings and gaps that are accepted temporarily: they are reported, and do not block',

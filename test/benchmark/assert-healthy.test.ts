@@ -20,9 +20,9 @@ t.test('a healthy run returns its report', async t => {
 });
 
 for (const [what, run, says] of [
-  ['has ended with another code', { code: 3, stdout: report() }, /ended with 3/],
+  ['exited with another code', { code: 3, stdout: report() }, /ended with 3/],
   ['was killed', { code: null, stdout: '' }, /ended with null/],
-  ['has said nothing', { code: 0, stdout: '' }, /ended with 0/],
+  ['printed nothing', { code: 0, stdout: '' }, /ended with 0/],
   [
     'has found something that does not block',
     {
@@ -33,11 +33,11 @@ for (const [what, run, says] of [
   ],
   ['could not tell', { code: 0, stdout: report({ checks: [check('a/b', 'inconclusive')] }) }, /a\/b is inconclusive/],
   [
-    'did not see a list that only decorates',
+    'did not see a supplementary list',
     { code: 0, stdout: report({ ledger: [{ resource: 'v1/Pod', count: 0, gaps: [{ detail: 'refused' }] }] }) },
     /v1\/Pod: refused/,
   ],
-  ['has looked at next to nothing', { code: 0, stdout: report({ verdicts: { pass: 0 } }) }, /0 of 2 checks/],
+  ['examined almost nothing', { code: 0, stdout: report({ verdicts: { pass: 0 } }) }, /0 of 2 checks/],
 ] as const)
   t.test(`a run that ${what} is not measured`, async t => {
     t.throws(() => assertHealthy({ stderr: '', ...run }), { message: says });

@@ -71,7 +71,7 @@ checks:
 });
 
 const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: string])[]>> = {
-  'an unknown key is refused with the nearest one': [
+  'an unknown key is refused with the nearest key': [
     ['profile: all\nfailon: high', '2:1: the configuration has no "failon"; did you mean "failOn"?'],
     ['cluster:\n  dns:\n    servcie: x', '3:5: cluster.dns has no "servcie"; did you mean "service"?'],
     [
@@ -80,21 +80,21 @@ const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: str
     ],
     ['checks:\n  node/not-ready:\n    enabled: false', '3:5: checks.node/not-ready has no "enabled"; it knows options'],
   ],
-  'an unknown check is refused with the nearest one': [
+  'an unknown check is refused with the nearest id': [
     [
       'checks:\n  service/no-redy-endpoints: {}',
       '2:3: checks has no "service/no-redy-endpoints"; did you mean "service/no-ready-endpoints"?',
     ],
     ['checks:\n  storage/unbacked: {}', '2:3: checks has no "storage/unbacked"; did you mean "acme:storage/unbacked"?'],
   ],
-  'an unknown option is refused with the nearest one': [
+  'an unknown option is refused with the nearest option': [
     [
       'checks:\n  service/no-ready-endpoints:\n    options:\n      ignoreScaledToZeor: true',
       '4:7: checks.service/no-ready-endpoints.options has no "ignoreScaledToZeor"; did you mean "ignoreScaledToZero"?',
     ],
     ['checks:\n  node/not-ready:\n    options:\n      x: 1', '4:7: checks.node/not-ready.options has no "x"'],
   ],
-  'a value that is none of the possible ones is refused with them': [
+  'an unknown enum value is refused with the allowed values': [
     [
       'failOn: hihg',
       '1:9: failOn must be one of critical, high, medium, low, never, found "hihg"; did you mean "high"?',
@@ -134,7 +134,7 @@ const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: str
     ],
     ['skip: [""]', '1:8: skip.0 must NOT have fewer than 1 characters, found ""'],
   ],
-  'what is expected of a cluster, and what a run may do, is one of what there is': [
+  'invalid expectations and unknown capabilities are refused': [
     ['expect:\n  node: 3', '2:3: expect has no "node"; did you mean "nodes"?'],
     ['expect: { nodes: 0 }', '1:18: expect.nodes must be >= 1, found 0'],
     ['expect: { namespaces: shop }', '1:23: expect.namespaces must be of type array, found "shop"'],

@@ -11,25 +11,25 @@ type Row = readonly [says: string, result: Partial<CheckResult>, always: unknown
 const rows: readonly Row[] = [
   ['nothing', {}, undefined, undefined],
   ['a finding', { findings: [findingOf()] }, 'finding', 'finding'],
-  ['a known one', { findings: [findingOf({ novelty: 'known' })] }, 'finding', undefined],
-  ['a new one', { findings: [findingOf({ novelty: 'new' })] }, 'finding', 'finding'],
-  ['a waived one', { findings: [findingOf({ waiver })] }, undefined, undefined],
-  ['a waived one that is new', { findings: [findingOf({ waiver, novelty: 'new' })] }, undefined, undefined],
+  ['a known finding', { findings: [findingOf({ novelty: 'known' })] }, 'finding', undefined],
+  ['a new finding', { findings: [findingOf({ novelty: 'new' })] }, 'finding', 'finding'],
+  ['a waived finding', { findings: [findingOf({ waiver })] }, undefined, undefined],
+  ['a waived finding that is new', { findings: [findingOf({ waiver, novelty: 'new' })] }, undefined, undefined],
   [
-    'a waived one beside another',
+    'a waived finding beside another',
     { findings: [findingOf({ waiver }), findingOf({ key: 'b', novelty: 'known' })] },
     'finding',
     undefined,
   ],
-  ['an unsettled one', { findings: [findingOf({ state: 'unsettled' })] }, 'could-not-tell', 'could-not-tell'],
-  ['a waived unsettled one', { findings: [findingOf({ state: 'unsettled', waiver })] }, undefined, undefined],
+  ['an unsettled finding', { findings: [findingOf({ state: 'unsettled' })] }, 'could-not-tell', 'could-not-tell'],
+  ['a waived unsettled finding', { findings: [findingOf({ state: 'unsettled', waiver })] }, undefined, undefined],
   [
-    'a known unsettled one',
+    'a known unsettled finding',
     { findings: [findingOf({ state: 'unsettled', novelty: 'known' })] },
     'could-not-tell',
     undefined,
   ],
-  ['a mild one', { findings: [findingOf({ severity: 'medium' })] }, undefined, undefined],
+  ['a mild finding', { findings: [findingOf({ severity: 'medium' })] }, undefined, undefined],
   ['a gap', { gaps: [gapOf()] }, 'could-not-tell', 'could-not-tell'],
   ['an undecided object', { undecided }, 'could-not-tell', 'could-not-tell'],
   ['a known gap', { gaps: [gapOf()], novelty: 'known' }, 'could-not-tell', undefined],
@@ -66,7 +66,7 @@ const rows: readonly Row[] = [
 ];
 
 for (const [says, parts, always, onlyNew] of rows)
-  t.test(`${says}: ${always ?? 'does not block'}, with only what is new ${onlyNew ?? 'does not block'}`, async t => {
+  t.test(`${says}: ${always ?? 'does not block'}, with onlyNew ${onlyNew ?? 'does not block'}`, async t => {
     t.equal(blockReason(resultOf(parts), 'high'), always);
     t.equal(blockReason(resultOf(parts), 'high', true), onlyNew);
     t.equal(blockReason(resultOf(parts), 'never', true), undefined);

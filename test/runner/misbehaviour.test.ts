@@ -101,13 +101,13 @@ const misbehaviours: Record<string, { check: AnyCheck; says: RegExp; findings?: 
     }),
     says: /it threw broken/,
   },
-  'throws nothing at all': {
+  'throws undefined': {
     check: examining(() => {
       throw undefined;
     }),
     says: /it threw undefined/,
   },
-  'throws something that throws when looked at': {
+  'throws a value with a throwing getter': {
     check: examining(() => {
       throw {
         get message() {
@@ -144,7 +144,7 @@ const misbehaviours: Record<string, { check: AnyCheck; says: RegExp; findings?: 
   },
   'returns a promise': { check: examining(async () => {}), says: /returned a promise/ },
   'returns a promise that never settles': { check: examining(() => new Promise(() => {})), says: /returned a promise/ },
-  'leaves the process': { check: examining(() => process.exit(0)), says: /process\.exit was called/ },
+  'exits the process': { check: examining(() => process.exit(0)), says: /process\.exit was called/ },
   'aborts the process': { check: examining(() => process.abort()), says: /process\.abort was called/ },
   'kills the process': {
     check: examining(() => process.kill(process.pid, 'SIGKILL')),
@@ -163,7 +163,7 @@ const misbehaviours: Record<string, { check: AnyCheck; says: RegExp; findings?: 
     }),
     says: /read only|not extensible|Cannot assign/,
   },
-  'deletes a member': {
+  'deletes a field': {
     check: examining(service => {
       delete service.spec.selector;
     }),
@@ -178,7 +178,7 @@ const misbehaviours: Record<string, { check: AnyCheck; says: RegExp; findings?: 
     check: examining((_, { report }) => report('bad', {})),
     says: /needs \{why\}, found undefined/,
   },
-  'reports data that is no number': {
+  'reports data that is not a number': {
     check: examining((_, { report }) => report('bad', { why: Number.NaN })),
     says: /needs \{why\}, found NaN/,
   },

@@ -17,8 +17,8 @@ const rows: readonly (readonly [says: string, parts: Partial<CheckResult>, verdi
     'inconclusive',
   ],
   ['a waived finding and a gap', { findings: [findingOf({ waiver })], gaps: [gapOf()] }, 'inconclusive'],
-  ['accepted blindness is no pass', { gaps: [gapOf()], waiver }, 'inconclusive'],
-  ['accepted blindness and a finding', { gaps: [gapOf()], waiver, findings: [findingOf()] }, 'fail'],
+  ['a waived gap', { gaps: [gapOf()], waiver }, 'inconclusive'],
+  ['a waived gap and a finding', { gaps: [gapOf()], waiver, findings: [findingOf()] }, 'fail'],
   ['an error, whatever is waived', { error: { message: 'x' }, waiver, findings: [findingOf({ waiver })] }, 'error'],
   ['a known finding is a finding', { findings: [findingOf({ novelty: 'known' })] }, 'fail'],
 ];

@@ -98,7 +98,7 @@ const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: str
       '2:14: waivers.0.check matches none of the 3 known checks, found "kubefault/waivers"',
     ],
   ],
-  'reason, owner and end are needed, and say something': [
+  'reason, owner and until are required and must not be empty': [
     [waiver('owner: o, until: 2027-01-31'), '2:5: waivers.0 must have required property \'reason\', found {"check":'],
     [waiver('reason: r, until: 2027-01-31'), '2:5: waivers.0 must have required property \'owner\', found {"check":'],
     [waiver('reason: r, owner: o'), '2:5: waivers.0 must have required property \'until\', found {"check":'],
@@ -106,7 +106,7 @@ const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: str
     [waiver('reason: r, owner: "  ", until: 2027-01-31'), '2:60: waivers.0.owner must not be empty'],
     [waiver('reason: r, owner:, until: 2027-01-31'), '2:59: waivers.0.owner must be of type string, found null'],
   ],
-  'an end is a day or a time': [
+  'until must be a date or a time': [
     [
       waiver('reason: r, owner: o, until: 2027-02-30'),
       '2:70: waivers.0.until must be a date such as 2027-01-31, or a time with a time zone such as 2027-01-31T18:00:00Z, found "2027-02-30"',
@@ -128,18 +128,18 @@ const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: str
     ],
     [waiver(`on: "", ${terms}`), '2:46: waivers.0.on must not be empty'],
   ],
-  'a message is one that the check has': [
+  'a message must exist in the check': [
     [
       waiver(`message: noEndpont, ${terms}`),
       '2:51: waivers.0.message must be one of noEndpoint, noReadyEndpoint, found "noEndpont"; did you mean "noEndpoint"?',
     ],
   ],
-  'a member that does not exist is refused': [
+  'an unknown field is refused': [
     [waiver(`ownr: o, ${terms}`), '2:42: waivers.0 has no "ownr"; did you mean "owner"?'],
     [`waiver: []\nwaivers: []`, '1:1: the waivers file has no "waiver"; did you mean "waivers"?'],
     [`checks: []\nwaivers: []`, '1:1: the waivers file has no "checks"; it knows $schema, waivers'],
   ],
-  'a waiver of gaps or undecided objects names nothing that only findings have': [
+  'a waiver of gaps or undecided objects cannot have a message or a key': [
     [waiver(`verdict: error, ${terms}`), '2:51: waivers.0.verdict must be one of inconclusive, found "error"'],
     [waiver(`verdict: fail, ${terms}`), '2:51: waivers.0.verdict must be one of inconclusive, found "fail"'],
     [
@@ -163,7 +163,7 @@ const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: str
       '2:5: waivers.0 must have property verdict when property of is present, found {"check":',
     ],
   ],
-  'a file of something else is refused': [
+  'a file with another structure is refused': [
     ['', "1:1: the waivers file must have required property 'waivers', found {}"],
     ['waivers:', '1:9: waivers must be of type array, found null'],
     ['waivers: {}', '1:10: waivers must be of type array, found {}'],

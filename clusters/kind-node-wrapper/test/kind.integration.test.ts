@@ -177,7 +177,7 @@ async function suite(): Promise<void> {
     });
 
   for (const [stage, reached] of Object.entries(stages))
-    await t.test(`a process that is killed during the creation is cleaned up after: ${stage}`, async t => {
+    await t.test(`the cluster of a process that is killed during the creation is deleted: ${stage}`, async t => {
       const { kill } = owner();
       await until(reached);
       t.same(await kind.sweep(prefix), [], 'while it lives nothing is swept');
@@ -187,7 +187,7 @@ async function suite(): Promise<void> {
       await nothingIsLeft(t);
     });
 
-  await t.test('a process that is killed while it uses a cluster is cleaned up after', async t => {
+  await t.test('the cluster of a process that is killed while using it is deleted', async t => {
     const { said, kill } = owner();
     await until(() => said().endsWith('\n'));
     await kill();

@@ -39,7 +39,7 @@ runtime.goexit
 
 export const recorded: readonly Recorded[] = [
   {
-    what: 'the socket of Docker is not ours',
+    what: 'permission denied on the Docker socket',
     from: 'recorded',
     code: 'ProviderPermission',
     message:
@@ -50,7 +50,7 @@ Command Output: permission denied while trying to connect to the Docker daemon s
 `,
   },
   {
-    what: 'the socket of Docker is not ours, on a node',
+    what: 'permission denied on the Docker socket, on a node',
     from: 'recorded',
     code: 'ProviderPermission',
     message:
@@ -148,7 +148,7 @@ Command Output: OCI runtime exec failed: exec failed: unable to start container 
 `,
   },
   {
-    what: 'kubeadm gives up',
+    what: 'kubeadm fails',
     from: 'recorded',
     code: 'KubeadmFailed',
     message:
@@ -158,7 +158,7 @@ Command Output: OCI runtime exec failed: exec failed: unable to start container 
 Command Output: ${kubeadmLog}`,
   },
   {
-    what: 'kubeadm gives up, and its log speaks of a port and of a file',
+    what: 'kubeadm fails, and its log mentions a port and a file',
     from: 'source',
     code: 'KubeadmFailed',
     message:
@@ -227,14 +227,14 @@ docker: Error response from daemon: driver failed programming external connectiv
 `,
   },
   {
-    what: 'a cluster of that name',
+    what: 'the cluster already exists',
     from: 'recorded',
     code: 'ClusterExists',
     message: 'failed to create cluster: node(s) already exist for a cluster with the name "x"',
     stderr: 'ERROR: failed to create cluster: node(s) already exist for a cluster with the name "x"\n',
   },
   {
-    what: 'a container of the name of its node',
+    what: 'a container has the name of the node',
     from: 'recorded',
     code: 'ClusterExists',
     message:
@@ -341,7 +341,7 @@ ERROR: failed to delete cluster "x": failed to lock config file: open kubeconfig
 `,
   },
   {
-    what: 'a kubeconfig whose folder cannot be made',
+    what: 'a kubeconfig whose folder cannot be created',
     from: 'recorded',
     code: 'KubeconfigUnwritable',
     message: 'failed to delete cluster "x": failed to lock config file: mkdir /proc/nope: no such file or directory',
@@ -373,14 +373,14 @@ ERROR: failed to delete cluster "x": failed to lock config file: mkdir /proc/nop
     }),
   ),
   {
-    what: 'an image that is not here',
+    what: 'an image that is missing locally',
     from: 'recorded',
     code: 'ImageNotLocal',
     message: 'image: "lab/nope:1" not present locally',
     stderr: 'ERROR: image: "lab/nope:1" not present locally\n',
   },
   {
-    what: 'an archive that is not here',
+    what: 'a missing archive',
     from: 'recorded',
     code: 'ImageNotLocal',
     message: 'stat none.tar: no such file or directory',
@@ -401,14 +401,14 @@ ERROR: failed to delete cluster "x": failed to lock config file: mkdir /proc/nop
     stderr: 'Error: lab/nope:1: image not known\n',
   },
   {
-    what: 'a node that is not there',
+    what: 'a missing node',
     from: 'recorded',
     code: 'UnknownNode',
     message: 'unknown node: "nope"',
     stderr: 'ERROR: unknown node: "nope"\n',
   },
   {
-    what: 'a node that is not there, for a command',
+    what: 'a missing node, for a command',
     from: 'recorded',
     code: 'UnknownNode',
     message: 'Error response from daemon: No such container: x',

@@ -6,7 +6,7 @@ import { notesOnWaivers } from '../../results/waiver.ts';
 import { type Bundle, type BundleFlags, bundleOptions, loadBundle } from '../load-bundle.ts';
 import { durationOf } from '../options.ts';
 import { planReports } from '../reports.ts';
-import { runTermsOf } from '../run-terms.ts';
+import { runSettingsOf } from '../run-settings.ts';
 
 interface Flags extends Omit<BundleFlags, 'config'> {
   readonly config?: string | false;
@@ -18,7 +18,7 @@ export function define(command: Command): void {
     .description('validate a configuration and the files that it references')
     .action(async (file: string | undefined, flags: Flags) => {
       const bundle = await load(file, flags);
-      const { baseline, onlyNew, waivers } = await runTermsOf(bundle, [], {});
+      const { baseline, onlyNew, waivers } = await runSettingsOf(bundle, [], {});
       await planReports(bundle.config.reporters ?? []);
       durationOf(bundle.config.requestTimeout, '--request-timeout');
       // The first plugin has the built-in checks.

@@ -110,7 +110,7 @@ function print(found: Diagnosis, { output, color }: Flags): string {
   return diagnosisText(found, { color: useColor(color, process.stdout) });
 }
 
-/** Drafts a waiver for each denied access, and says which members of the waivers are still empty. */
+/** Drafts a waiver for each denied access, and says which fields of the waivers are still empty. */
 async function writeWaivers(path: string, { inconclusive }: Diagnosis, flags: Flags): Promise<void> {
   const waivers = draftWaivers(inconclusive, flags);
   const say = (text: string): boolean => process.stderr.write(`kubefault: ${text}\n`);
@@ -119,7 +119,7 @@ async function writeWaivers(path: string, { inconclusive }: Diagnosis, flags: Fl
     return;
   }
   await writeDraft(path, waivers);
-  const empty = (['owner', 'until'] as const).filter(member => !flags[member]);
+  const empty = (['owner', 'until'] as const).filter(field => !flags[field]);
   const request = empty.length > 0 ? `; fill in ${empty.join(' and ')}, or the file is refused` : '';
   say(`${plural(waivers.length, 'waiver')} drafted in ${path}${request}`);
 }

@@ -14,7 +14,7 @@ import { listenForSignals } from '../listen.ts';
 import { type Bundle, type BundleFlags, bundleOptions, loadBundle, whyPending } from '../load-bundle.ts';
 import { durationOf, envOption, oneClusterOption } from '../options.ts';
 import { openRecording } from '../recordings.ts';
-import { optionsOf, settingsOf } from '../run-terms.ts';
+import { optionsOf, settingsOf } from '../run-settings.ts';
 import { capabilityOptions, type SelectionFlags, selectionOf } from '../selection-options.ts';
 import {
   capabilityDetailOptions,
@@ -75,7 +75,7 @@ async function explainOn(entry: Registered, on: string, { config, registered }: 
   const source = history ? withHistory(current, history) : current;
   const evidence = new Evidence(source, planned, undefined);
   const options = optionsOf(config, entry);
-  const terms = {
+  const examineOptions = {
     settings: settingsOf(config),
     options,
     grace: durationOf(config.grace, '--grace', 'explain'),
@@ -87,13 +87,13 @@ async function explainOn(entry: Registered, on: string, { config, registered }: 
     const { signal } = interruption;
     // `trace` needs complete evidence. This first examination fetches the documents that the check asks for.
     for await (const _ of examine([entry], {
-      ...terms,
+      ...examineOptions,
       evidence,
       signal,
       optionsOf: () => options,
       findingTimes: undefined,
     }));
-    const traced = trace(entry, evidence, terms, on);
+    const traced = trace(entry, evidence, examineOptions, on);
     const gaps = unseenSubjects(entry, evidence);
     if (traced.length === 0 && gaps.length > 0) {
       process.stdout.write(`${entry.id} on ${on}\n  cannot tell: ${gaps.map(({ detail }) => detail).join('; ')}\n`);
@@ -103,7 +103,7 @@ async function explainOn(entry: Registered, on: string, { config, registered }: 
       const kinds = subjectsOf(entry.check).map(kindOf).join(', ');
       throw failure('ERR_NOT_EXAMINED', { on, check: entry.id, kinds });
     }
-    process.stdout.write(traced.map(object => explanationText(entry, terms, object)).join('\n'));
+    process.stdout.write(traced.map(object => explanationText(entry, examineOptions, object)).join('\n'));
     return 0;
   } finally {
     interruption.stop();

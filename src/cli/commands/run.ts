@@ -20,7 +20,7 @@ import { openRecording, writeRecording } from '../recordings.ts';
 import { openReports, type PlannedReport, removeOldReports, wantedReports, writeReports } from '../reports.ts';
 import { contextsOf, type RunFlags, runOptions } from '../run-flags.ts';
 import { RunLimit } from '../run-limit.ts';
-import { bundledPlugins, optionsOf, type RunTerms, runTermsOf, settingsOf } from '../run-terms.ts';
+import { bundledPlugins, optionsOf, type RunSettings, runSettingsOf, settingsOf } from '../run-settings.ts';
 import { liveOptions, openCluster, type TargetFlags } from '../target-options.ts';
 
 export function define(command: Command, setExitCode: (exit: number) => void): void {
@@ -94,16 +94,16 @@ async function runAndReport(
   const recordedCapabilities = [...(recording?.allowed ?? []), ...(history ? (['history'] as const) : [])];
   // With several contexts, `--shard` has already selected some of the contexts. Each cluster then gets all checks.
   const shard = contexts.fleet ? undefined : flags.shard;
-  const terms = await runTermsOf(bundle, checks, flags, { also: recordedCapabilities, shard });
-  if (terms.onlyNew && !terms.baseline)
+  const runSettings = await runSettingsOf(bundle, checks, flags, { also: recordedCapabilities, shard });
+  if (runSettings.onlyNew && !runSettings.baseline)
     throw failure('ERR_USAGE', { detail: '--fail-on-new needs a --baseline to compare with', command: 'run' });
   if (flags.dryRun) {
-    printPlan(terms.planned);
+    printPlan(runSettings.planned);
     return 0;
   }
 
   const about = await bundledPlugins(plugins);
-  const setup = { flags, bundle, about, terms, fleet: contexts.fleet, recording, history, interruption, kind };
+  const setup = { flags, bundle, about, runSettings, fleet: contexts.fleet, recording, history, interruption, kind };
   const runs = await inParallel(contexts.selected, context => runOnCluster(context, setup));
   const events = runs.flatMap(run => run.events);
   const problems = [...runs.flatMap(run => run.problems), ...(await writeReports(reports, events, flags))];
@@ -147,7 +147,7 @@ interface RunSetup {
   readonly bundle: Bundle;
   /** The plugins, as reports describe them. */
   readonly about: readonly BundledPlugin[];
-  readonly terms: RunTerms;
+  readonly runSettings: RunSettings;
   /** All contexts, if the user gave several. */
   readonly fleet: readonly string[] | undefined;
   /** The recording that is examined instead of a cluster. */
@@ -171,8 +171,8 @@ function exitOf({ events }: FinishedRun): ExitCode {
 
 /** Connects to a cluster and runs the checks. `context` is undefined for the current context of the kubeconfig. */
 async function runOnCluster(context: string | undefined, setup: RunSetup): Promise<FinishedRun> {
-  const { flags, bundle, terms, fleet, recording, interruption, kind } = setup;
-  const limit = new RunLimit(terms.runTimeout, terms.runTimeoutText, interruption.signal);
+  const { flags, bundle, runSettings, fleet, recording, interruption, kind } = setup;
+  const limit = new RunLimit(runSettings.runTimeout, runSettings.runTimeoutText, interruption.signal);
   try {
     const source = recording ?? (await connect({ ...flags, context }, bundle.config, limit, kind));
     return await runOnSource(source, context, setup, limit);
@@ -192,19 +192,19 @@ async function runOnCluster(context: string | undefined, setup: RunSetup): Promi
 async function runOnSource(
   current: Source,
   context: string | undefined,
-  { flags, bundle, about, terms, fleet, history, interruption }: RunSetup,
+  { flags, bundle, about, runSettings, fleet, history, interruption }: RunSetup,
   limit?: RunLimit,
 ): Promise<FinishedRun> {
   const { config, plugins, pending } = bundle;
   const source = history ? withHistory(current, history) : current;
   const progress = new Progress(flags.quiet ?? false, fleet ? context : undefined);
-  const evidence = new Evidence(source, terms.planned, terms.namespaces);
+  const evidence = new Evidence(source, runSettings.planned, runSettings.namespaces);
   const events: RunEvent[] = [];
   const problems: KubefaultError[] = [];
   try {
     for await (const event of run({
-      ...terms,
-      plan: terms.planned,
+      ...runSettings,
+      plan: runSettings.planned,
       source,
       evidence,
       settings: settingsOf(config),
@@ -225,7 +225,7 @@ async function runOnSource(
     if (flags.record !== undefined && !interruption.code()) {
       // The recording needs evidence that the run did not read.
       limit?.resume();
-      await writeRecording(flags.record, { evidence, planned: terms.planned, source });
+      await writeRecording(flags.record, { evidence, planned: runSettings.planned, source });
     }
   } catch (error) {
     // If only the recording fails, the reports are still written.
@@ -286,7 +286,7 @@ async function connect(
 }
 
 /** The number of clusters that are examined at the same time. The evidence of each cluster needs memory. */
-const mostAtATime = 4;
+const maxParallel = 4;
 
 /** Calls `act` for all items, a few at the same time. The results have the order of the items. */
 async function inParallel<Item, Result>(
@@ -301,6 +301,6 @@ async function inParallel<Item, Result>(
       results[index] = await act(item);
     }
   };
-  await Promise.all(Array.from({ length: Math.min(mostAtATime, items.length) }, worker));
+  await Promise.all(Array.from({ length: Math.min(maxParallel, items.length) }, worker));
   return results;
 }

@@ -24,7 +24,7 @@ import { powershellScript } from '../recording-script/powershell.ts';
 import { requestsOf } from '../recording-script/requests.ts';
 import { shScript } from '../recording-script/sh.ts';
 import { openRecording, writeRecording } from '../recordings.ts';
-import { bundledPlugins, optionsOf, settingsOf } from '../run-terms.ts';
+import { bundledPlugins, optionsOf, settingsOf } from '../run-settings.ts';
 import { readForRun, type SelectionFlags, selectionOf, selectionOptions } from '../selection-options.ts';
 import {
   capabilityDetailOptions,
@@ -158,7 +158,7 @@ interface RecordedRun {
   readonly keeps: ReadonlySet<string>;
 }
 
-/** Writes a fixture for each failing check: the fewest objects and members with which the check reports the same. */
+/** Writes a fixture for each failing check: the fewest objects and fields with which the check reports the same. */
 async function writeFixtures(
   folder: string,
   failing: readonly Registered[],

@@ -1,5 +1,5 @@
 import { journalMarks, journalName } from '../../sources/recording/script-recording-format.ts';
-import { mostLogs, type Request } from './requests.ts';
+import { maxLogs, type Request } from './requests.ts';
 
 /** Writes a text as a string of PowerShell. */
 const quoted = (text: string): string => `'${text.replaceAll("'", "''")}'`;
@@ -69,7 +69,7 @@ $containers = foreach ($pod in $pods) {
     }
   }
 }
-foreach ($one in $containers | Sort-Object Ready, @{ Expression = 'Restarts'; Descending = $true } | Select-Object -First ${mostLogs}) {
+foreach ($one in $containers | Sort-Object Ready, @{ Expression = 'Restarts'; Descending = $true } | Select-Object -First ${maxLogs}) {
   $log = "/api/v1/namespaces/$($one.Namespace)/pods/$($one.Pod)/log?container=$($one.Name)&tailLines=2000&timestamps=true"
   [void](Ask "logs/$($one.Namespace)/$($one.Pod)/$($one.Name).txt" $log)
   if ($one.Restarts -gt 0) { [void](Ask "logs/$($one.Namespace)/$($one.Pod)/$($one.Name).previous.txt" "$log&previous=true") }

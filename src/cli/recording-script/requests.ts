@@ -6,7 +6,7 @@ import { listPath } from '../../sources/live/list-path.ts';
 import { healthFile, listFile, versionFile } from '../../sources/recording/script-recording-format.ts';
 
 /** The largest number of logs that a script records. A run does not read more logs either. */
-export const mostLogs = 200;
+export const maxLogs = 200;
 
 /** A path of the API server, and the file for the answer. */
 export interface Request {

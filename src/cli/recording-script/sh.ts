@@ -1,5 +1,5 @@
 import { journalMarks, journalName } from '../../sources/recording/script-recording-format.ts';
-import { mostLogs, type Request } from './requests.ts';
+import { maxLogs, type Request } from './requests.ts';
 
 /** Writes a text as one word of a shell. */
 const quoted = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
@@ -54,9 +54,9 @@ printf '${journalMarks.last.replace('\t', '\\t')}%s\\n' "$(date -u +%Y-%m-%dT%H:
 echo "Recorded in $folder. Nothing in the folder is redacted."
 `;
 
-/** The part of the template for the containers in one member of the status of a Pod. */
-const statuses = (member: string): string =>
-  `{{range .status.${member}}}{{$namespace}} {{$pod}} {{.name}} {{.ready}} {{.restartCount}}{{"\\n"}}{{end}}`;
+/** The part of the template for the containers in one field of the status of a Pod. */
+const statuses = (field: string): string =>
+  `{{range .status.${field}}}{{$namespace}} {{$pod}} {{.name}} {{.ready}} {{.restartCount}}{{"\\n"}}{{end}}`;
 
 /**
  * A template for kubectl. It prints `namespace pod container ready restarts` for each container. The script puts the
@@ -64,14 +64,13 @@ const statuses = (member: string): string =>
  */
 const containersTemplate = `{{range .items}}{{$namespace := .metadata.namespace}}{{$pod := .metadata.name}}${statuses('initContainerStatuses')}${statuses('containerStatuses')}{{end}}`;
 
-/** The code that records logs. */
 const codeForLogs = (namespaces: readonly string[]): string => `
 # The logs of containers that are not ready or were restarted, and of those in kube-system.
 containers() {
   $KUBECTL get pods "$@" -o go-template='${containersTemplate}' 2> /dev/null
 }
 { ${listContainers(namespaces)}; } |
-  awk '$1 == "kube-system" || $4 != "true" || $5 != 0' | sort -k 4,4 -k 5,5nr | head -n ${mostLogs} |
+  awk '$1 == "kube-system" || $4 != "true" || $5 != 0' | sort -k 4,4 -k 5,5nr | head -n ${maxLogs} |
   while read -r namespace pod container ready restarts; do
     log="/api/v1/namespaces/$namespace/pods/$pod/log?container=$container&tailLines=2000&timestamps=true"
     ask "logs/$namespace/$pod/$container.txt" "$log"

@@ -1,10 +1,10 @@
 import type { CheckResult, Finding } from '../../results/result.ts';
 import { blockingFirst } from '../cases.ts';
 import type { WholeRun } from '../whole-run.ts';
-import { fairShare, mostRows } from './left-out.ts';
+import { fairShare, maxRows } from './left-out.ts';
 
 /** Where a section stands on the page. */
-export interface SectionPlace {
+export interface SectionPosition {
   /** Begins the id of each element in the section, because one page can show several clusters. */
   readonly prefix: string;
   /** The level of the heading: 2 for `h2`. */
@@ -33,7 +33,7 @@ export function anchorsOf(run: WholeRun, prefix: string): Anchors {
   const results = checks.map(({ result }) => result);
   const share = fairShare(
     results.map(({ findings }) => findings.length),
-    mostRows,
+    maxRows,
   );
   const shownOf = ({ findings }: CheckResult, i: number): readonly AnchoredFinding[] =>
     blockingFirst(findings, run)

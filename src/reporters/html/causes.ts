@@ -11,7 +11,7 @@ import {
 } from '../cause-trees.ts';
 import type { WholeRun } from '../whole-run.ts';
 import { explainsText } from '../wording.ts';
-import type { Anchors, SectionPlace } from './anchors.ts';
+import type { Anchors, SectionPosition } from './anchors.ts';
 import {
   evidence,
   facts,
@@ -25,14 +25,14 @@ import {
   since,
 } from './finding.ts';
 import { guideText } from './guide.ts';
-import { fairShare, leftOut, mostRows } from './left-out.ts';
+import { fairShare, leftOut, maxRows } from './left-out.ts';
 import { commaSeparated, type Markup, markup, type Piece } from './markup.ts';
 import { type Status, statusOf, statusTag } from './status.ts';
 
 /** Findings in one folded list. */
-const mostOfBranch = 25;
+const maxPerBranch = 25;
 /** Objects that the title of a folded list names. */
-const mostNamed = 3;
+const maxNamed = 3;
 
 export interface CausesSection {
   readonly html: Markup;
@@ -41,12 +41,12 @@ export interface CausesSection {
 }
 
 /** The section with all findings, each below its cause. */
-export function causesSection(run: WholeRun, anchors: Anchors, { prefix, level }: SectionPlace): CausesSection {
+export function causesSection(run: WholeRun, anchors: Anchors, { prefix, level }: SectionPosition): CausesSection {
   const trees = causeTrees(run);
-  const shown = trees.slice(0, mostRows);
-  const mostEffects = fairShare(
+  const shown = trees.slice(0, maxRows);
+  const maxEffects = fairShare(
     shown.map(({ explained }) => explained),
-    mostRows,
+    maxRows,
   );
   const guides = new Map<string, string>();
   /** The page shows the guide of a check once. Later causes of the same check link to it. */
@@ -60,7 +60,7 @@ export function causesSection(run: WholeRun, anchors: Anchors, { prefix, level }
   const articleOf = (tree: CauseTree): Markup => {
     const i = articleCount++;
     const guide = guideFor(tree.root.result.check, `${prefix}guide-${i}`);
-    return article(tree, run, anchors, { id: `${prefix}cause-${i}`, mostEffects, level: level + 1, guide });
+    return article(tree, run, anchors, { id: `${prefix}cause-${i}`, maxEffects, level: level + 1, guide });
   };
   const articles = groupAlike(shown).map(({ first, others }) => {
     const article = articleOf(first);
@@ -97,7 +97,7 @@ function withoutFindings({ checks, end }: WholeRun): string {
 interface ArticleOptions {
   readonly id: string;
   /** The highest number of effects that the article shows. */
-  readonly mostEffects: number;
+  readonly maxEffects: number;
   /** The level of the heading. */
   readonly level: number;
   readonly guide: Markup;
@@ -108,7 +108,7 @@ function article(
   tree: CauseTree,
   run: WholeRun,
   anchors: Anchors,
-  { id, mostEffects, level, guide }: ArticleOptions,
+  { id, maxEffects, level, guide }: ArticleOptions,
 ): Markup {
   const { root, branches, explained, worst } = tree;
   const { result, finding } = root;
@@ -125,7 +125,7 @@ function article(
   ]);
   const effects =
     explained > 0 &&
-    markup`<details open><summary>Effects of this cause: ${plural(explained, 'finding')}</summary>${treeList(branches, run, anchors, { left: mostEffects })}</details>`;
+    markup`<details open><summary>Effects of this cause: ${plural(explained, 'finding')}</summary>${treeList(branches, run, anchors, { left: maxEffects })}</details>`;
   const data = markup`data-kind="cause" data-status="${status}" data-severity="${severity}"`;
   return markup`<article class="cause ${status}" id="${id}" aria-labelledby="${id}-title" ${data}>
 <h${level} id="${id}-title">${title}</h${level}>
@@ -163,7 +163,7 @@ const countFindings = ({ findings, branches }: Branch): number =>
 function branchRow(branch: Branch, run: WholeRun, anchors: Anchors, budget: RowBudget): Markup {
   const { findings, branches } = branch;
   const [first] = findings;
-  const shown = findings.slice(0, Math.min(mostOfBranch, budget.left));
+  const shown = findings.slice(0, Math.min(maxPerBranch, budget.left));
   budget.left -= shown.length;
   const below = branches.length > 0 && treeList(branches, run, anchors, budget);
   const check = checkLink(first.result, anchors);
@@ -172,8 +172,8 @@ function branchRow(branch: Branch, run: WholeRun, anchors: Anchors, budget: RowB
   if (findings.length === 1)
     return markup`${findingLine(first, run, anchors)} ${facts([check, ...factsOf(first), ...possibly])}${below}`;
 
-  const names = commaSeparated(findings.slice(0, mostNamed).map(({ finding }) => objectName(finding.on)));
-  const more = findings.length > mostNamed && `, ${findings.length - mostNamed} more`;
+  const names = commaSeparated(findings.slice(0, maxNamed).map(({ finding }) => objectName(finding.on)));
+  const more = findings.length > maxNamed && `, ${findings.length - maxNamed} more`;
   const status = statusTag(worstStatus(findings, run));
   const items = shown.map(one => markup`<li>${findingLine(one, run, anchors)} ${facts(factsOf(one))}</li>`);
   return markup`<details><summary>${status} ${plural(findings.length, 'finding')}: ${names}${more}</summary>

@@ -5,7 +5,7 @@ import { plural } from '../../text/plural.ts';
 import type { Case } from '../cases.ts';
 import type { WholeRun } from '../whole-run.ts';
 import { explanationOf, skippedText, textsOf, waiverText } from '../wording.ts';
-import type { AnchoredFinding, Anchors, SectionPlace } from './anchors.ts';
+import type { AnchoredFinding, Anchors, SectionPosition } from './anchors.ts';
 import { evidence, facts, fieldOf, foreign, marks, objectName, objects, severityTag, since } from './finding.ts';
 import { guideText } from './guide.ts';
 import { leftOut } from './left-out.ts';
@@ -32,7 +32,7 @@ export function checksSection(
   cases: readonly Case[],
   anchors: Anchors,
   guides: ReadonlyMap<string, string>,
-  { prefix, level }: SectionPlace,
+  { prefix, level }: SectionPosition,
 ): Markup {
   const allExplained = run.end.causes.flatMap(({ explains }) => explains);
   const causes = new Map(allExplained.map(({ finding, by }) => [finding, by]));

@@ -6,9 +6,9 @@ import { plural } from '../../text/plural.ts';
 import type { Case } from '../cases.ts';
 import type { WholeRun } from '../whole-run.ts';
 import { joinGaps, textsOf, undecidedText, waiverText } from '../wording.ts';
-import type { Anchors, SectionPlace } from './anchors.ts';
+import type { Anchors, SectionPosition } from './anchors.ts';
 import { foreign } from './finding.ts';
-import { leftOut, mostRows } from './left-out.ts';
+import { leftOut, maxRows } from './left-out.ts';
 import { commaSeparated, type Markup, markup } from './markup.ts';
 import { statusTag } from './status.ts';
 
@@ -17,7 +17,7 @@ export function coverageSection(
   run: WholeRun,
   cases: readonly Case[],
   anchors: Anchors,
-  { prefix, level }: SectionPlace,
+  { prefix, level }: SectionPosition,
 ): Markup {
   const unseen = run.reads.flatMap(({ gaps }) => gaps);
   const undecided = cases.filter(({ status, result }) => result && (status === 'blind' || isIncomplete(result)));
@@ -47,11 +47,11 @@ function introductionOf({ reads, checks, end }: WholeRun): string | undefined {
 function gapList(gaps: readonly Gap[]): Markup | undefined {
   const joined = joinGaps(gaps);
   if (joined.length === 0) return undefined;
-  const items = joined.slice(0, mostRows).map(({ detail, others, remedy }) => {
+  const items = joined.slice(0, maxRows).map(({ detail, others, remedy }) => {
     const repair = remedy && markup`<p class="facts">${foreign(remedy)}</p>`;
     return markup`<li>${foreign(detail)}${others}${repair}</li>`;
   });
-  return markup`<ul class="gaps">${items}</ul>${leftOut(joined.length - mostRows, 'reason')}`;
+  return markup`<ul class="gaps">${items}</ul>${leftOut(joined.length - maxRows, 'reason')}`;
 }
 
 /** The checks that could not decide everything, with the reasons. */
@@ -76,7 +76,7 @@ const columnHeads = (names: readonly string[]): readonly Markup[] =>
   names.map(name => markup`<th scope="col">${name}</th>`);
 
 /** Reasons in one row of the table. */
-const mostReasons = 20;
+const maxReasons = 20;
 
 /** Why a check could not decide everything. `unseen` are the gaps that the section already lists. */
 function reasonsOfUndecided(result: CheckResult, unseen: readonly Gap[]): readonly string[] {
@@ -90,8 +90,8 @@ function reasonsOfUndecided(result: CheckResult, unseen: readonly Gap[]): readon
     young > 0 && `${plural(young, 'finding')} younger than the grace, or of unknown age`,
   ]);
   return textsOf([
-    ...reasons.slice(0, mostReasons),
-    reasons.length > mostReasons && `... ${plural(reasons.length - mostReasons, 'more reason')}`,
+    ...reasons.slice(0, maxReasons),
+    reasons.length > maxReasons && `... ${plural(reasons.length - maxReasons, 'more reason')}`,
     novelty,
     waiver && waiverText(waiver),
   ]);

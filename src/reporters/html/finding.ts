@@ -10,7 +10,7 @@ import { commaSeparated, type Markup, markup, type Piece } from './markup.ts';
 /** Lines of evidence that one finding shows. */
 const maxLines = 50;
 /** Objects that one line names. */
-const mostNamed = 10;
+const maxNamed = 10;
 
 /** Shows text from the cluster. The element `bdi` keeps right-to-left letters from reordering the text around it. */
 export const foreign = (text: string): Markup => markup`<bdi>${text}</bdi>`;
@@ -31,11 +31,11 @@ export function since(finding: Finding, asOf: string | undefined): Markup | unde
   return markup`since ${moment(finding.since)}${age >= 0 ? ` (${formatDuration(age)})` : ''}`;
 }
 
-/** The place of the problem in the object: `at spec.ports.0.targetPort`. */
+/** The field path of the problem in the object: `at spec.ports.0.targetPort`. */
 export const fieldOf = ({ path }: Finding): Markup | undefined =>
   path && path.length > 0 ? markup`at <code>${path.join('.')}</code>` : undefined;
 
-/** What a reader must know to judge the finding: unsettled, suspected, new or known, waived. */
+/** What a reader must know to assess the finding: unsettled, suspected, new or known, waived. */
 export const marks = (finding: Finding): readonly Markup[] => [
   ...(finding.state === 'unsettled'
     ? [markup`<span class="tag">unsettled</span> ${unsettledText(finding).replace(/^unsettled: /, '')}`]
@@ -71,7 +71,7 @@ export function objects({ on, instances, count, related }: Finding): Markup | un
 
 /** Names the first of some objects. `count` can be greater than the number of known names. */
 function objectsRow(title: string, known: readonly Ref[], count: number): Markup {
-  const named = known.slice(0, mostNamed);
+  const named = known.slice(0, maxNamed);
   const more = count > named.length && ` and ${count - named.length} more`;
   return markup`<div><dt>${title}</dt><dd>${commaSeparated(named.map(objectName))}${more}</dd></div>`;
 }

@@ -2,7 +2,7 @@ import { plural } from '../../text/plural.ts';
 import { type Markup, markup } from './markup.ts';
 
 /** Rows in one section of the page. More rows would make the browser slow. */
-export const mostRows = 500;
+export const maxRows = 500;
 
 /** Says how many rows are left out of the page, and that the JSON report has them. Undefined: none are left out. */
 export function leftOut(count: number, what: string): Markup | undefined {

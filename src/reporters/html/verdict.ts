@@ -4,7 +4,7 @@ import { plural } from '../../text/plural.ts';
 import type { Case } from '../cases.ts';
 import type { WholeRun } from '../whole-run.ts';
 import { gateText, tally } from '../wording.ts';
-import type { SectionPlace } from './anchors.ts';
+import type { SectionPosition } from './anchors.ts';
 import { foreign, moment } from './finding.ts';
 import { type Markup, markup, type Piece } from './markup.ts';
 import { type Status, statuses, statusTag } from './status.ts';
@@ -23,7 +23,7 @@ export function verdictTag(run: WholeRun): Markup {
 }
 
 /** The section that says whether the run blocks and why, and how the run was made. */
-export function verdictSection(run: WholeRun, cases: readonly Case[], { prefix, level }: SectionPlace): Markup {
+export function verdictSection(run: WholeRun, cases: readonly Case[], { prefix, level }: SectionPosition): Markup {
   const { start, end } = run;
   const heading = markup`${verdictTag(run)} ${foreign(start.cluster)}`;
   const rows = aboutOf(run).map(([name, value]) => markup`<div><dt>${name}</dt><dd>${value}</dd></div>`);

@@ -15,7 +15,7 @@ export interface Sink {
 }
 
 /** The most files in an archive. Recordings have far fewer files, but a hostile archive can have any number. */
-const mostFiles = 200_000;
+const maxFiles = 200_000;
 
 /**
  * Reads a .tar or .tar.gz without writing to disk. Links and devices are skipped.
@@ -55,7 +55,7 @@ export async function readTar(
   let unpackedSize = 0;
   /** Refuses repeated names, and archives that are too large. The size is known before the content is unpacked. */
   const countFile = (name: string, size: number): void => {
-    if (names.size >= mostFiles) throw refusal(`the archive contains more than ${mostFiles} files`);
+    if (names.size >= maxFiles) throw refusal(`the archive contains more than ${maxFiles} files`);
     if (names.has(name)) throw refusal(`the archive contains ${JSON.stringify(name)} twice`);
     names.add(name);
     unpackedSize += size;

@@ -25,7 +25,7 @@ export interface AccessReview {
   readonly ahead: number | undefined;
   /** Returns the user, or the reason why the user is unknown. */
   whoAmI(): Promise<Identity | { readonly unknown: string }>;
-  /** Asks whether the user may do something. A refused review has the outcome `unknown` and is no error. */
+  /** Asks whether the user may do something. A refused review has the outcome `unknown` and is not an error. */
   mayI(access: Omit<Access, 'of'>): Promise<AccessAnswer>;
   close(): Promise<void>;
 }

@@ -67,15 +67,15 @@ const reviews = {
   SelfSubjectAccessReview: 'authorization.k8s.io/v1',
 } as const;
 
-const mostAttempts = 4;
+const maxAttempts = 4;
 
 /** A document gets fewer attempts, because many documents come from kubelets that can be down. */
-const mostAttemptsForDocument = 2;
+const maxAttemptsForDocument = 2;
 
 /**
  * After a timeout, one more attempt is made, because the connection may have been dead. More attempts take too long.
  */
-const mostAttemptsAfterTimeout = 2;
+const maxAttemptsAfterTimeout = 2;
 
 /** The longest time between two attempts, in milliseconds. */
 const longestWait = 30_000;
@@ -115,7 +115,7 @@ export class ApiClient {
    * @throws ApiFailure; KubefaultError if there are no credentials
    */
   async getJson(path: string, parse = parseText, details: JsonDetails = {}): Promise<JsonResponse> {
-    const response = await this.#request(path, details, mostAttempts);
+    const response = await this.#request(path, details, maxAttempts);
     return { json: jsonOf(response, parse), at: response.at };
   }
 
@@ -131,7 +131,7 @@ export class ApiClient {
     const { status, content, at } = await this.#request(
       path,
       { isAnswer, node, timeout },
-      timeout === undefined ? mostAttemptsForDocument : 1,
+      timeout === undefined ? maxAttemptsForDocument : 1,
     );
     return { status, text: content.toString('utf8'), at };
   }
@@ -145,7 +145,7 @@ export class ApiClient {
     const apiVersion = reviews[kind];
     const path = `/apis/${apiVersion}/${kind.toLowerCase()}s`;
     const body = JSON.stringify({ apiVersion, kind, ...(spec && { spec }) });
-    const response = await this.#request(path, { body, isAnswer: ({ status }) => status === 201 }, mostAttempts);
+    const response = await this.#request(path, { body, isAnswer: ({ status }) => status === 201 }, maxAttempts);
     return { json: jsonOf(response), at: response.at };
   }
 
@@ -157,7 +157,7 @@ export class ApiClient {
    */
   async create(path: string, object: object): Promise<{ readonly status: number; readonly json: unknown }> {
     const details = { body: JSON.stringify(object), isAnswer: isFinal };
-    const response = await this.#request(path, details, mostAttemptsForDocument);
+    const response = await this.#request(path, details, maxAttemptsForDocument);
     return { status: response.status, json: jsonOf(response) };
   }
 
@@ -201,7 +201,7 @@ export class ApiClient {
   }
 
   /** Sends a request. If that fails and another attempt can help, waits and sends the request again. */
-  async #request(path: string, details: RequestDetails, mostAttempts: number): Promise<Response> {
+  async #request(path: string, details: RequestDetails, maxAttempts: number): Promise<Response> {
     const { node } = details;
     const number = this.#circuitBreaker.nextRequest();
     let hasNewCredentials = false;
@@ -237,7 +237,7 @@ export class ApiClient {
           continue;
         }
         if (error.reason === 'throttled') this.#throttle.slower();
-        const attemptsLeft = (error.reason === 'timeout' ? mostAttemptsAfterTimeout : mostAttempts) - attempt;
+        const attemptsLeft = (error.reason === 'timeout' ? maxAttemptsAfterTimeout : maxAttempts) - attempt;
         const canHelp = error.isRetryable && attemptsLeft > 0 && !this.#circuitBreaker.blockedBy(number, node);
         if (!canHelp) throw error;
         await this.#waitAfter(attempt, error);

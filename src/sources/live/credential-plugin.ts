@@ -31,7 +31,7 @@ export async function runPlugin(exec: Entry, target: PluginTarget): Promise<Plug
   // A command with a slash is a file beside the kubeconfig. Any other command is on the PATH.
   const command = (/[/\\]/.test(given) && exec.path('command')) || given;
   // The plugin may ask the user to log in.
-  const interactive = process.stdin.isTTY === true && exec.members['interactiveMode'] !== 'Never';
+  const interactive = process.stdin.isTTY === true && exec.fields['interactiveMode'] !== 'Never';
   const variables = exec.children('env').map(variable => [variable.text('name'), variable.text('value') ?? '']);
   const { signal } = target;
   try {
@@ -59,23 +59,23 @@ export async function runPlugin(exec: Entry, target: PluginTarget): Promise<Plug
  * credentials are.
  * https://kubernetes.io/docs/reference/config-api/client-authentication.v1/
  */
-function infoOf({ members }: Entry, { cluster, server, proxy }: PluginTarget, interactive: boolean): object {
+function infoOf({ fields }: Entry, { cluster, server, proxy }: PluginTarget, interactive: boolean): object {
   const extension = cluster
     .children('extensions')
-    .find(({ members }) => members['name'] === 'client.authentication.k8s.io/exec');
+    .find(({ fields }) => fields['name'] === 'client.authentication.k8s.io/exec');
   const clusterInfo = {
     server,
     'tls-server-name': cluster.text('tls-server-name'),
-    'insecure-skip-tls-verify': cluster.members['insecure-skip-tls-verify'] === true || undefined,
+    'insecure-skip-tls-verify': cluster.fields['insecure-skip-tls-verify'] === true || undefined,
     'certificate-authority-data': cluster.content('certificate-authority')?.toString('base64'),
     'proxy-url': proxy,
-    'disable-compression': cluster.members['disable-compression'] === true || undefined,
-    config: extension?.members['extension'] ?? null,
+    'disable-compression': cluster.fields['disable-compression'] === true || undefined,
+    config: extension?.fields['extension'] ?? null,
   };
   return {
     kind: 'ExecCredential',
-    apiVersion: members['apiVersion'],
-    spec: { ...(members['provideClusterInfo'] === true && { cluster: clusterInfo }), interactive },
+    apiVersion: fields['apiVersion'],
+    spec: { ...(fields['provideClusterInfo'] === true && { cluster: clusterInfo }), interactive },
   };
 }
 

@@ -40,7 +40,7 @@ export async function credentialsOf(
 ): Promise<Credentials> {
   const { cluster, server, context } = target;
   // If this option were absent, Node would read the environment variable NODE_TLS_REJECT_UNAUTHORIZED.
-  const rejectUnauthorized = cluster.members['insecure-skip-tls-verify'] !== true;
+  const rejectUnauthorized = cluster.fields['insecure-skip-tls-verify'] !== true;
   if (!user) return { headers: {}, tls: { rejectUnauthorized } };
   try {
     const headers = impersonationHeaders(user);
@@ -77,7 +77,7 @@ async function proofOf(user: Entry, target: PluginTarget): Promise<Proof> {
   if (certificate.cert && certificate.key) return certificate;
   const provider = user.child('auth-provider');
   const exec = user.child('exec') ?? provider?.child('config')?.child('exec');
-  if (!exec && provider?.members['name'] === 'oidc') return { authorization: `Bearer ${tokenOfOidc(provider)}` };
+  if (!exec && provider?.fields['name'] === 'oidc') return { authorization: `Bearer ${tokenOfOidc(provider)}` };
   if (!exec) return provider ? await askProvider(provider) : {};
   const { token: pluginToken, clientCertificateData: cert, clientKeyData: key } = await runPlugin(exec, target);
   return { authorization: pluginToken && `Bearer ${pluginToken.trim()}`, cert, key };
@@ -121,7 +121,7 @@ function impersonationHeaders(user: Entry): Credentials['headers'] {
     ...(uid !== undefined && { 'Impersonate-Uid': uid }),
     ...(groups.length > 0 && { 'Impersonate-Group': groups }),
     ...Object.fromEntries(
-      Object.keys(extra?.members ?? {}).map(name => [`Impersonate-Extra-${escaped(name)}`, extra?.texts(name) ?? []]),
+      Object.keys(extra?.fields ?? {}).map(name => [`Impersonate-Extra-${escaped(name)}`, extra?.texts(name) ?? []]),
     ),
   };
 }
@@ -130,13 +130,13 @@ function impersonationHeaders(user: Entry): Credentials['headers'] {
 const escaped = (name: string): string =>
   encodeURIComponent(name).replace(/[()]/g, sign => `%${sign.charCodeAt(0).toString(16)}`);
 
-/** Gets a token from an identity provider, for a user with the old member `auth-provider` in the kubeconfig. */
+/** Gets a token from an identity provider, for a user with the old field `auth-provider` in the kubeconfig. */
 async function askProvider(provider: Entry): Promise<Proof> {
   const { KubeConfig } = await import('./client-node.ts');
   const config = new KubeConfig();
   config.loadFromClusterAndUser(
     { name: 'any', server: 'https://any', skipTLSVerify: false },
-    { name: provider.name, authProvider: provider.members },
+    { name: provider.name, authProvider: provider.fields },
   );
   const options: RequestOptions = {};
   const timer = new AbortController();
@@ -147,7 +147,7 @@ async function askProvider(provider: Entry): Promise<Proof> {
     await Promise.race([config.applyToHTTPSOptions(options), timeout]);
   } catch (error) {
     // The error of the library contains the output of the command, which can be a token.
-    const path = provider.child('config')?.members['cmd-path'];
+    const path = provider.child('config')?.fields['cmd-path'];
     throw path === undefined
       ? error
       : new Error(`the credential plugin ${String(path)} failed; run it yourself to see why`);

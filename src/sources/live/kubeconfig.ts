@@ -23,71 +23,71 @@ export interface Kubeconfig {
   readonly users: ReadonlyMap<string, Entry>;
 }
 
-/** An object in a kubeconfig. Its members can have any type. */
-type Members = Readonly<Record<string, unknown>>;
+/** An object in a kubeconfig. Its fields can have any type. */
+type Fields = Readonly<Record<string, unknown>>;
 
-/** Is the value an object with members, and no list? */
-const isMembers = (value: unknown): value is Members =>
+/** Is the value an object with fields, and not a list? */
+const hasFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** A cluster, a user or a context, or an object within one. Like kubectl, checks members only when they are used. */
+/** A cluster, a user or a context, or an object within one. Like kubectl, checks fields only when they are used. */
 export class Entry {
   /** The kind in error messages: `user`, or `exec of user` for an object within a user. */
   readonly kind: string;
   readonly name: string;
-  readonly members: Members;
+  readonly fields: Fields;
   readonly #folder: string;
 
-  constructor(kind: string, name: string, members: unknown, folder: string) {
+  constructor(kind: string, name: string, fields: unknown, folder: string) {
     this.kind = kind;
     this.name = name;
-    this.members = isMembers(members) ? members : {};
+    this.fields = hasFields(fields) ? fields : {};
     this.#folder = folder;
   }
 
   /** Returns a text. Undefined: the text is absent or empty. */
-  text(member: string): string | undefined {
-    const value = this.members[member] ?? '';
-    if (typeof value !== 'string') throw new Error(`${member} of ${this.kind} ${this.name} is not a string`);
+  text(field: string): string | undefined {
+    const value = this.fields[field] ?? '';
+    if (typeof value !== 'string') throw new Error(`${field} of ${this.kind} ${this.name} is not a string`);
     return value || undefined;
   }
 
   /** Returns the absolute path of a file. Relative paths begin in the folder of the kubeconfig. */
-  path(member: string): string | undefined {
-    const path = this.text(member);
+  path(field: string): string | undefined {
+    const path = this.text(field);
     return path && resolve(this.#folder, path);
   }
 
   /**
-   * Returns the content of a file, such as a certificate. `client-key-data` has the content in base64. If this member
+   * Returns the content of a file, such as a certificate. `client-key-data` has the content in base64. If this field
    * is absent, `client-key` has the path of the file.
    */
-  content(member: string): Buffer | undefined {
-    const base64 = this.text(`${member}-data`);
+  content(field: string): Buffer | undefined {
+    const base64 = this.text(`${field}-data`);
     if (base64 !== undefined) return Buffer.from(base64, 'base64');
-    const path = this.path(member);
+    const path = this.path(field);
     return path === undefined ? undefined : readFileSync(path);
   }
 
   /** Returns a list of texts. Empty if the list is absent. */
-  texts(member: string): string[] {
-    const value = this.members[member];
+  texts(field: string): string[] {
+    const value = this.fields[field];
     return Array.isArray(value) ? value.map(String) : [];
   }
 
   /** Returns an object within this one: `exec` of a user. */
-  child(member: string): Entry | undefined {
-    return this.#childOf(member, this.members[member]);
+  child(field: string): Entry | undefined {
+    return this.#childOf(field, this.fields[field]);
   }
 
   /** Returns the objects in a list: `env` of `exec`. */
-  children(member: string): readonly Entry[] {
-    const value = this.members[member];
-    return Array.isArray(value) ? value.flatMap(item => this.#childOf(member, item) ?? []) : [];
+  children(field: string): readonly Entry[] {
+    const value = this.fields[field];
+    return Array.isArray(value) ? value.flatMap(item => this.#childOf(field, item) ?? []) : [];
   }
 
-  #childOf(member: string, value: unknown): Entry | undefined {
-    return isMembers(value) ? new Entry(`${member} of ${this.kind}`, this.name, value, this.#folder) : undefined;
+  #childOf(field: string, value: unknown): Entry | undefined {
+    return hasFields(value) ? new Entry(`${field} of ${this.kind}`, this.name, value, this.#folder) : undefined;
   }
 }
 
@@ -135,28 +135,28 @@ function merged(file: string, parts: readonly Omit<Kubeconfig, 'file'>[]): Kubec
 /**
  * Reads one kubeconfig file.
  *
- * @throws KubefaultError if the file is no kubeconfig
+ * @throws KubefaultError if the file is not a kubeconfig
  */
 function readFile(file: string): Omit<Kubeconfig, 'file'> {
   const folder = dirname(resolve(file));
   try {
     // Warnings of the parser contain lines of the file, which can be secret.
     const content: unknown = parse(readText(readFileSync(file)), { logLevel: 'error', merge: true }) ?? {};
-    if (!isMembers(content) || (content['kind'] ?? 'Config') !== 'Config')
+    if (!hasFields(content) || (content['kind'] ?? 'Config') !== 'Config')
       throw new Error('expected a kubeconfig with clusters, contexts and users');
     /**
-     * Reads a list such as `users`. Its items have the form `{ name: 'jane', user: { ... } }`, where `member` is
+     * Reads a list such as `users`. Its items have the form `{ name: 'jane', user: { ... } }`, where `field` is
      * `user`.
      */
-    const entriesIn = (list: string, member: string): ReadonlyMap<string, Entry> => {
+    const entriesIn = (list: string, field: string): ReadonlyMap<string, Entry> => {
       const items = content[list] ?? [];
       if (!Array.isArray(items)) throw new Error(`${list} is not a list`);
       const entries = new Map<string, Entry>();
       for (const [i, item] of items.entries()) {
-        const { name, [member]: members } = isMembers(item) ? item : {};
+        const { name, [field]: fields } = hasFields(item) ? item : {};
         if (typeof name !== 'string') throw new Error(`${list}[${i}].name is missing`);
         if (entries.has(name)) throw new Error(`${list} has ${name} twice`);
-        entries.set(name, new Entry(member, name, members, folder));
+        entries.set(name, new Entry(field, name, fields, folder));
       }
       return entries;
     };
@@ -198,8 +198,8 @@ function kubeconfigOfServiceAccount(): Kubeconfig {
       file: 'of the ServiceAccount',
       reason: 'KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT do not contain the address of the API server',
     });
-  const singleEntry = (kind: string, name: string, members: Members): ReadonlyMap<string, Entry> =>
-    new Map([[name, new Entry(kind, name, members, serviceAccountFolder)]]);
+  const singleEntry = (kind: string, name: string, fields: Fields): ReadonlyMap<string, Entry> =>
+    new Map([[name, new Entry(kind, name, fields, serviceAccountFolder)]]);
   return {
     file: 'of the ServiceAccount',
     currentContext: contextInCluster,

@@ -52,7 +52,7 @@ export interface LiveOptions extends KubeconfigOptions, ClientOptions {
  * The API server can forget a list between two pages. The list is then read from the start, but at most this many
  * times.
  */
-const mostRestarts = 2;
+const maxRestarts = 2;
 
 /**
  * Opens a running cluster.
@@ -188,8 +188,8 @@ class LiveSource implements Source {
 
   /** The Pods of this run. Most runs need none, so the code is loaded on demand. */
   #podsOfRun(): Promise<PodsOfRun> {
-    const { probeImage: image, probeNodes: mostNodes = 4 } = this.#options;
-    const options = { image, mostNodes, signal: this.#signal, isInCluster: this.#isInCluster };
+    const { probeImage: image, probeNodes: maxNodes = 4 } = this.#options;
+    const options = { image, maxNodes, signal: this.#signal, isInCluster: this.#isInCluster };
     this.#pods ??= import('./own-pods/pods-of-run.ts').then(module => new module.PodsOfRun(this.#client, options));
     return this.#pods;
   }
@@ -275,7 +275,7 @@ class LiveSource implements Source {
         });
         return { resource, objects, at };
       } catch (error) {
-        if (error instanceof ApiFailure && error.reason === 'expired' && attempt < mostRestarts) continue;
+        if (error instanceof ApiFailure && error.reason === 'expired' && attempt < maxRestarts) continue;
         if (error instanceof UnknownField) {
           this.#onlyAsJson.add(resource.id);
           continue;

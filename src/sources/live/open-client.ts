@@ -17,7 +17,7 @@ export interface OpenedClient extends Pick<Connection, 'server' | 'context'> {
 /**
  * Connects to the cluster of a kubeconfig and asks for its version.
  *
- * @throws KubefaultError if there is no answer, if the credentials are refused, or if the server is no Kubernetes
+ * @throws KubefaultError if there is no answer, if the credentials are refused, or if the server is not a Kubernetes
  */
 export async function openClient(options: KubeconfigOptions & ClientOptions): Promise<OpenedClient> {
   const connection = loadConnection(options);

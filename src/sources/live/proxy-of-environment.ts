@@ -48,7 +48,7 @@ function excludes(entry: string, { host, port }: Target): boolean {
 /** Is the host an address in this network, such as `10.0.0.0/8`? A single address is a network too. */
 function isWithin(host: string, network: string): boolean {
   const [address = '', prefix] = network.split('/');
-  // The family is 4 for IPv4, 6 for IPv6, and 0 for a text that is no address.
+  // The family is 4 for IPv4, 6 for IPv6, and 0 for a text that is not an address.
   const family = isIP(address);
   const familyOfHost = isIP(host);
   const longestPrefix = family === 4 ? 32 : 128;

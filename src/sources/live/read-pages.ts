@@ -9,12 +9,11 @@ import { ApiFailure } from './api-failure.ts';
 import { AnswerMemory } from './read-body.ts';
 
 /** The most pages of one list. A list of a million objects has fewer pages. */
-const mostPages = 2_000;
+const maxPages = 2_000;
 
 /** An API server writes protobuf in half of the time. Some proxies only pass on JSON. */
 const protobufOrJson = 'application/vnd.kubernetes.protobuf, application/json';
 
-/** A list, and how to read the list. */
 export interface ListToRead {
   readonly resource: AnyResource;
   readonly path: string;
@@ -77,7 +76,7 @@ export async function readPages(client: ApiClient, list: ListToRead, onPage: (pa
     // Each page has a token, with which the next page is asked for. The last page has none.
     const token = metadata?.continue ?? '';
     const isRepeated = usedTokens.has(token);
-    const hasNext = token !== '' && !isRepeated && usedTokens.add(token).size < mostPages;
+    const hasNext = token !== '' && !isRepeated && usedTokens.add(token).size < maxPages;
     if (hasNext) {
       [memory, otherMemory] = [otherMemory, memory];
       answer = requests.send(token, memory);
@@ -91,7 +90,7 @@ export async function readPages(client: ApiClient, list: ListToRead, onPage: (pa
     if (hasNext) continue;
     const remaining = metadata?.remainingItemCount ?? 0;
     if (isRepeated) throw new Malformed('the server gave the same continue token twice');
-    if (token) throw new ApiFailure('too-large', `the list has more than ${mostPages} pages`);
+    if (token) throw new ApiFailure('too-large', `the list has more than ${maxPages} pages`);
     if (remaining > 0)
       throw new ApiFailure('truncated', `the server has ${remaining} more items, but sent no continue token`);
     memory.free();

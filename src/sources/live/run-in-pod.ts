@@ -7,7 +7,7 @@ import { channels, openContainerSocket } from './container-socket.ts';
 /** The time that one command may take, in milliseconds. */
 const timeout = 15_000;
 /** The most bytes that a command may print. */
-const mostBytes = 16 * 1024 * 1024;
+const maxBytes = 16 * 1024 * 1024;
 
 /**
  * Runs a command in a container, and returns what the command prints.
@@ -34,7 +34,7 @@ export async function runInPod(
       socket.addEventListener('message', ({ data }) => {
         const bytes = Buffer.from(data as ArrayBuffer);
         size += bytes.length;
-        if (size > mostBytes) reject(new ApiFailure('too-large', `the command prints more than ${mostBytes} bytes`));
+        if (size > maxBytes) reject(new ApiFailure('too-large', `the command prints more than ${maxBytes} bytes`));
         printed[bytes[0] ?? 0]?.push(bytes.subarray(1));
       });
       socket.addEventListener('close', () => resolve());

@@ -109,7 +109,7 @@ export async function readClusterInfoDump(files: RecordingFiles): Promise<Record
   };
 }
 
-/** Returns the Pod of a log: `shop/web-1` for the file `shop/web-1/logs.txt`. Undefined: the file is no log. */
+/** Returns the Pod of a log: `shop/web-1` for the file `shop/web-1/logs.txt`. Undefined: the file is not a log. */
 function podOfLog(file: string, folders: NamespaceFolders): string | undefined {
   const [namespace = '', pod = '', name, ...deeper] = file.split('/');
   const isLog = folders.has(namespace) && name === 'logs.txt' && deeper.length === 0;

@@ -172,8 +172,8 @@ function lacksObjects(objects: readonly RawObject[], missing: readonly MissingOb
   if (missing.some(({ certainty }) => certainty === 'certain')) return true;
   // While a recording is made, the cluster creates and deletes a few objects. They do not make the list incomplete.
   const maybeChanged = missing.filter(({ certainty }) => certainty === 'unless-changed').map(({ what }) => what);
-  const mostChanges = Math.max(1, objects.length / 20);
-  return new Set(maybeChanged).size > mostChanges;
+  const maxChanges = Math.max(1, objects.length / 20);
+  return new Set(maybeChanged).size > maxChanges;
 }
 
 /**

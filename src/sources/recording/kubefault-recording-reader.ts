@@ -132,7 +132,7 @@ async function fileReaderOf(path: string): Promise<FileReader> {
 /**
  * Parses the content of the file `name` in the recording at `path`.
  *
- * @throws KubefaultError if the content is no JSON
+ * @throws KubefaultError if the content is not valid JSON
  */
 function parseFile(path: string, name: string, text: string): unknown {
   try {

@@ -72,7 +72,7 @@ export async function readMustGather(files: RecordingFiles): Promise<Recording |
   };
 }
 
-/** The place of a file with objects. */
+/** The location of a file with objects. */
 interface DataFile {
   /** The folder above `namespaces` or `cluster-scoped-resources`. */
   readonly root: string;
@@ -80,7 +80,7 @@ interface DataFile {
   readonly namespace: string | undefined;
 }
 
-/** Finds the files that contain objects. Returns the place of each file by its name. */
+/** Finds the files that contain objects. Returns the location of each file by its name. */
 function dataFilesIn(names: readonly string[]): ReadonlyMap<string, DataFile> {
   const found = new Map<string, DataFile>();
   for (const name of names) {

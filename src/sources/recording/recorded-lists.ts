@@ -181,7 +181,7 @@ export function documentsSink({ path, onText, onEnd }: DocumentsReceiver): Sink 
   };
 }
 
-/** Is the value an object with members, and no list? */
+/** Is the value an object with fields, and not a list? */
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
@@ -240,11 +240,11 @@ function flawIn(items: unknown, metadata: unknown, objects: readonly RawObject[]
 }
 
 /** The most names in one message. */
-const mostNames = 10;
+const maxNames = 10;
 
 /** Joins names to `a, b and c`. Of more than ten names, nine are shown, and the others are counted: `4 more`. */
 export function joined(names: readonly string[]): string {
-  const firstNames = names.slice(0, mostNames - 1);
-  const shown = names.length > mostNames ? [...firstNames, `${names.length - firstNames.length} more`] : names;
+  const firstNames = names.slice(0, maxNames - 1);
+  const shown = names.length > maxNames ? [...firstNames, `${names.length - firstNames.length} more`] : names;
   return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
 }

@@ -231,7 +231,7 @@ function isTar(bytes: Buffer): boolean {
   try {
     return bytes.length >= 512 && new Header(bytes.subarray(0, 512)).cksumValid;
   } catch {
-    // The bytes are no header: a field that must be a number is text.
+    // The bytes are not a header: a field that must be a number is text.
     return false;
   }
 }

@@ -155,7 +155,6 @@ export class RecordingSource implements Source {
     return newest.values();
   }
 
-  /** Answers with the log of one container. */
   #logOrGap(request: DocumentRequest, key: PodLogKey): DocumentAnswer {
     const log = this.#recording.logOf(key);
     if (!log) return notRecorded(request);
@@ -246,7 +245,7 @@ function copyOf(object: RawObject): RawObject {
   }
 }
 
-/** If one of these members is hidden, the object cannot be identified. The empty path stands for the whole object. */
+/** If one of these fields is hidden, the object cannot be identified. The empty path stands for the whole object. */
 const identifyingPaths = new Set(['', 'kind', 'apiVersion', 'metadata', 'metadata.name', 'metadata.namespace']);
 
 /**
@@ -293,8 +292,8 @@ const itself: PathInObject = [];
 const deepestNesting = 300;
 
 /**
- * Finds the hidden strings in a value, such as `***HIDDEN***`, and returns their paths. If the name of a member is
- * hidden, the whole object around the member counts as hidden.
+ * Finds the hidden strings in a value, such as `***HIDDEN***`, and returns their paths. If the name of a field is
+ * hidden, the whole object around the field counts as hidden.
  *
  * Removes nulls from the lists in the value, because decoding removes them too. Otherwise the indexes in the paths
  * would be wrong after decoding.
@@ -305,8 +304,8 @@ function hiddenPathsIn(value: unknown, depth = 0): readonly PathInObject[] {
   if (typeof value === 'string') return hidden.test(value) ? [itself] : [];
   if (typeof value !== 'object' || value === null) return [];
   if (depth > deepestNesting) throw new Malformed('an object is nested too deeply');
-  const pathsBelow = (key: string | number, member: unknown): readonly PathInObject[] =>
-    hiddenPathsIn(member, depth + 1).map(path => [key, ...path]);
+  const pathsBelow = (key: string | number, field: unknown): readonly PathInObject[] =>
+    hiddenPathsIn(field, depth + 1).map(path => [key, ...path]);
   if (Array.isArray(value)) {
     if (value.includes(null)) value.splice(0, value.length, ...value.filter(item => item !== null));
     return value.flatMap((item, i) => pathsBelow(i, item));
@@ -317,7 +316,7 @@ function hiddenPathsIn(value: unknown, depth = 0): readonly PathInObject[] {
 }
 
 /**
- * Returns a copy of a decoded value. Reading the member at one of these paths calls `onRead`, which throws a
+ * Returns a copy of a decoded value. Reading the field at one of these paths calls `onRead`, which throws a
  * `GapError`.
  */
 function withGaps<T>(value: T, paths: readonly PathInObject[], onRead: (path: PathInObject) => never): T {
@@ -327,21 +326,21 @@ function withGaps<T>(value: T, paths: readonly PathInObject[], onRead: (path: Pa
 }
 
 /**
- * Returns a copy of a value, in which a getter replaces the member at this path. The copy shares all parts that are not
+ * Returns a copy of a value, in which a getter replaces the field at this path. The copy shares all parts that are not
  * on the path.
  */
 function withGap(value: unknown, [key, ...rest]: PathInObject, onRead: () => never): unknown {
   if (typeof value !== 'object' || value === null || key === undefined) return value;
   const descriptors = Object.getOwnPropertyDescriptors(value) as Record<string, PropertyDescriptor>;
-  const member = descriptors[key];
-  if (!member) return value;
+  const field = descriptors[key];
+  if (!field) return value;
   const isEndOfPath = rest.length === 0;
-  // A masked member already has a getter, which some checks may call. Now the member is a gap for all checks.
-  const isMasked = member.get !== undefined;
+  // A masked field already has a getter, which some checks may call. Now the field is a gap for all checks.
+  const isMasked = field.get !== undefined;
   descriptors[key] =
     isEndOfPath || isMasked
       ? { get: onRead, enumerable: true, configurable: true }
-      : { ...member, value: withGap(member.value, rest, onRead) };
+      : { ...field, value: withGap(field.value, rest, onRead) };
   const copy = Array.isArray(value) ? [] : Object.create(Object.getPrototypeOf(value));
   return Object.freeze(Object.defineProperties(copy, descriptors));
 }

@@ -27,7 +27,7 @@ export async function readScriptRecording(files: RecordingFiles): Promise<Record
   const { endedAt, exitCodes } = await readJournal(files, journalFile);
   const hasSucceeded = (file: string): boolean => exitCodes.get(file) === 0;
   const lists = new RecordedLists(files);
-  /** Answers that are no lists, and the errors of the commands that failed. By the file for the answer. */
+  /** Answers that are not lists, and the errors of the commands that failed. By the file for the answer. */
   const texts = new Map<string, string>();
   const root = dirname(journalFile);
   // The error of a failed command is in a file beside the file for its answer.

@@ -53,12 +53,14 @@ export async function readSupportBundle(files: RecordingFiles): Promise<Recordin
       logs.set(logName, log);
       return log.sink();
     }
-    const place = placeOf(file);
-    return place && isDataFile(file) ? recorded.sink(name, document => asList(document, place.folder)) : undefined;
+    const location = locationOf(file);
+    return location && isDataFile(file)
+      ? recorded.sink(name, document => asList(document, location.folder))
+      : undefined;
   });
   const lists = recorded.all.flatMap(list => {
-    const place = placeOf(list.file.slice(top.length));
-    return place ? { ...list, ...place } : [];
+    const location = locationOf(list.file.slice(top.length));
+    return location ? { ...list, ...location } : [];
   });
   const { objects } = recorded;
   return {
@@ -69,7 +71,7 @@ export async function readSupportBundle(files: RecordingFiles): Promise<Recordin
     logOf: key => {
       const logName = logNameOf(key, objects);
       if (logName === undefined) return undefined;
-      // If the kubelet refused the log, its error is in a file beside the place of the log.
+      // If the kubelet refused the log, its error is in a file beside the location of the log.
       const error = logs.get(`${logName}-logs-errors`)?.log;
       return logs.get(logName)?.log ?? (error && { ...error, status: 400 });
     },
@@ -80,20 +82,20 @@ export async function readSupportBundle(files: RecordingFiles): Promise<Recordin
 }
 
 /** What a file contains, according to its path below `cluster-resources/`. */
-interface BundledPlace {
+interface BundledLocation {
   /** `pods`, `custom-resources/certificates.cert-manager.io` */
   readonly folder: string;
   /** Undefined for cluster-scoped resources such as `nodes.json`. */
   readonly namespace?: string;
 }
 
-type BundledList = RecordedList & BundledPlace;
+type BundledList = RecordedList & BundledLocation;
 
 /**
  * Returns what a file contains. `pods/shop.json` has the Pods of namespace `shop`, and `nodes.json` has all Nodes. The
- * files of custom resources are one folder deeper. Undefined: the file is no list.
+ * files of custom resources are one folder deeper. Undefined: the file is not a list.
  */
-function placeOf(file: string): BundledPlace | undefined {
+function locationOf(file: string): BundledLocation | undefined {
   const { dir, name } = posix.parse(file);
   const folders = dir === '' ? [] : dir.split('/');
   const depth = folders[0] === 'custom-resources' ? folders.length - 1 : folders.length;
@@ -193,7 +195,7 @@ function keysOfErrors(text: string): ReadonlySet<string> | 'all' | undefined {
   try {
     errors = JSON.parse(text);
   } catch {
-    // Text that is no JSON is an error message.
+    // Text that is not valid JSON is an error message.
   }
   if (errors === null || errors === '') return undefined;
   if (typeof errors !== 'object') return 'all';
@@ -237,7 +239,7 @@ function coverageOfBundle(
 
 /**
  * Returns all namespaces of the cluster. Undefined: they are unknown. A bundle of selected namespaces also has a file
- * `namespaces.json`, but that file is no NamespaceList.
+ * `namespaces.json`, but that file is not a NamespaceList.
  */
 function namespacesOfCluster(lists: readonly BundledList[], errors: CollectionErrors): readonly string[] | undefined {
   const namespaceList = lists.find(
@@ -355,7 +357,7 @@ function logNameOf(
   return isOfContainer ? `${namespace}/${pod}/${fileName}` : undefined;
 }
 
-/** Returns the names of all containers of a Pod, also of init and ephemeral containers. Ignores malformed members. */
+/** Returns the names of all containers of a Pod, also of init and ephemeral containers. Ignores malformed fields. */
 const containerNamesOf = ({ spec }: RawObject): readonly unknown[] =>
   ['containers', 'initContainers', 'ephemeralContainers'].flatMap(list => {
     const found = (spec as Record<string, unknown> | null | undefined)?.[list];

@@ -14,9 +14,9 @@ export interface OwnPod {
   readonly image: string;
   /** The program, as text. */
   readonly program: string;
-  /** Members of the Pod that only this kind of Pod has. */
+  /** Fields of the Pod that only this kind of Pod has. */
   readonly spec: object;
-  /** Members of its container that only this kind of Pod has. */
+  /** Fields of its container that only this kind of Pod has. */
   readonly container: object;
 }
 
@@ -93,5 +93,4 @@ const ownerReference = ({ metadata }: RawObject): object => ({
   uid: metadata?.uid,
 });
 
-/** Selects the Pod of a Job. */
 export const selectorOfPod = (job: string): string => encodeURIComponent(`${labelOfJob}=${job}`);

@@ -35,17 +35,17 @@ const podKind = (isIsolated: boolean): PodKind => ({
 
 export interface ProbePodsOptions extends OwnPodsOptions {
   /** On how many Nodes Pods start. */
-  readonly mostNodes: number;
+  readonly maxNodes: number;
 }
 
 /** Pods that test the network, one for each selected Node. */
 export class ProbePods {
   readonly #pods: OwnPods;
-  readonly #mostNodes: number;
+  readonly #maxNodes: number;
 
   constructor(client: ApiClient, options: ProbePodsOptions) {
     this.#pods = new OwnPods(client, 'kubefault-probes', options);
-    this.#mostNodes = options.mostNodes;
+    this.#maxNodes = options.maxNodes;
   }
 
   /**
@@ -67,7 +67,7 @@ export class ProbePods {
 
   /** Starts a Pod on each Node of the sample. A Pod that does not start is noted. If no Pod starts, this throws. */
   async #places(all: readonly Node[]): Promise<ProbePlaces> {
-    const { sample, from } = sampleOf(all, this.#mostNodes);
+    const { sample, from } = sampleOf(all, this.#maxNodes);
     if (sample.length === 0) throw new ApiFailure('not-served', 'no Node is Ready and can run a Linux Pod');
     await this.#pods.prepare(sample, podKind(false));
     const names = sample.map(({ metadata }) => metadata.name);

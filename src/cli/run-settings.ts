@@ -15,7 +15,7 @@ import { type Bundle, loadBaseline, loadWaivers } from './load-bundle.ts';
 import { durationOf } from './options.ts';
 import { readForRun, type SelectionFlags, selectionOf } from './selection-options.ts';
 
-export interface RunTermsFlags extends SelectionFlags {
+export interface RunSettingsFlags extends SelectionFlags {
   readonly failOn?: Threshold;
   readonly settle?: string;
   readonly grace?: string;
@@ -27,7 +27,7 @@ export interface RunTermsFlags extends SelectionFlags {
 }
 
 /** What a run examines, what blocks, and how long each part may take. All numbers are milliseconds. */
-export interface RunTerms {
+export interface RunSettings {
   readonly planned: Plan;
   readonly namespaces: readonly string[] | undefined;
   readonly scope: Scope | undefined;
@@ -49,12 +49,12 @@ export interface RunTerms {
  *
  * @throws KubefaultError if a flag, the baseline or a waiver is invalid.
  */
-export async function runTermsOf(
+export async function runSettingsOf(
   bundle: Bundle,
   checks: readonly string[],
-  flags: RunTermsFlags,
+  flags: RunSettingsFlags,
   { also, shard }: { readonly also?: readonly Capability[]; readonly shard?: Shard | undefined } = {},
-): Promise<RunTerms> {
+): Promise<RunSettings> {
   const { config, registered } = bundle;
   const selection = { ...selectionOf(checks, flags, config, also), shard };
   const runTimeoutText = flags.runTimeout ?? config.runTimeout ?? defaults.runTimeout;
