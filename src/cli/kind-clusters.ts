@@ -80,7 +80,7 @@ const connectionTo = ({ kubeconfig }: Cluster): OpenCluster => ({
 });
 
 /**
- * Returns the target of `--kind-cluster`. Its function `open` creates the cluster or finds it. `nameOrFile` is the name of a running cluster, or the path of a kind
+ * Returns the target of `--kind-cluster`. `nameOrFile` is the name of a running cluster, or the path of a kind
  * configuration for a new cluster. `true` stands for a new cluster with one Node.
  */
 export function kindTarget(

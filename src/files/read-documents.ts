@@ -134,8 +134,8 @@ class Splitter {
   }
 
   /**
-   * Parses JSON and returns the offset after the value. Undefined: the text is not valid JSON. It then begins a YAML document, and the
-   * next lines belong to this document.
+   * Parses JSON and returns the offset after the value. Undefined: the text is not valid JSON. It then begins a
+   * YAML document, and the next lines belong to this document.
    */
   #readJson(start: number): number | undefined {
     try {

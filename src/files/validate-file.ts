@@ -43,7 +43,7 @@ const pathOf = ({ instancePath }: ErrorObject): readonly (string | number)[] =>
     .map(part => (/^\d+$/.test(part) ? Number(part) : part));
 
 /**
- * Returns the position of an error in the file, and the reason for the user: `severity must be one of low, high, found "hgih"`.
+ * Returns the position of an error, and the reason: `severity must be one of low, high, found "hgih"`.
  */
 function placeAndReason(
   file: PlacedFile,

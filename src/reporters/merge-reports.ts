@@ -182,8 +182,8 @@ function joinResults(a: ReportedCheck, b: ReportedCheck): ReportedCheck {
 }
 
 /**
- * Joins the causes of all parts of a report. If several parts have the same cause, the first one is kept. The most urgent cause comes first. A cause is as urgent as the most urgent
- * finding that it explains.
+ * Joins the causes of all parts of a report. If several parts have the same cause, the first one is kept. The most
+ * urgent cause comes first. A cause is as urgent as the most urgent finding that it explains.
  */
 function causesOf(
   reports: readonly Report[],

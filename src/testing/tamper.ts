@@ -74,19 +74,19 @@ interface PathRead {
 /** Finds every value that a check reads in a fixture, except the fields in `identity`. */
 export function pathsRead(check: AnyCheck, objects: readonly RawObject[], conditions: Conditions): readonly PathRead[] {
   /** By the name of the object and the path, so that each path is listed once. */
-  const pathsRead = new Map<string, PathRead>();
+  const found = new Map<string, PathRead>();
   const watchObject = (decoded: AnyObject): AnyObject =>
     spy(decoded, path => {
       if (identity.has(path.join('.'))) return;
       const object = objects.find(candidate => isDecodedFrom(candidate, decoded));
       if (object && valueAt(object, path) !== undefined)
-        pathsRead.set(`${formatRef(toRef(decoded))} ${path.join('.')}`, { object, path });
+        found.set(`${formatRef(toRef(decoded))} ${path.join('.')}`, { object, path });
     });
   const watchDocument = (want: DocumentRequest, answered: DocumentAnswer): DocumentAnswer => {
     const object = documentIn(objects, want);
     if (!object || !answered.answer?.json) return answered;
     const json = spy(answered.answer.json as AnyObject, path =>
-      pathsRead.set(`${nameOf(want)} ${path.join('.')}`, { object, path: ['json', ...path] }),
+      found.set(`${nameOf(want)} ${path.join('.')}`, { object, path: ['json', ...path] }),
     );
     return { ...answered, answer: { ...answered.answer, json } };
   };
@@ -94,7 +94,7 @@ export function pathsRead(check: AnyCheck, objects: readonly RawObject[], condit
     change: collected => ({ ...collected, objects: collected.objects.map(watchObject) }),
     answer: watchDocument,
   });
-  return [...pathsRead.values()];
+  return [...found.values()];
 }
 
 /** The value at a path. Undefined: a part of the path does not exist. */

@@ -62,30 +62,30 @@ const container = (over: object = {}): object => ({
 
 const cases: Readonly<Record<string, readonly object[]>> = {
   'nothing differs': [pod('a', { containers: [container()] }), pod('a', { containers: [container()] })],
-  'numbers go on where others end': [
+  'a number is a prefix of another number': [
     pod('a', { priority: 1, containers: [] }),
     pod('b', { priority: 10, containers: [] }),
     pod('c', { priority: 1, containers: [] }),
     pod('d', { priority: -1.5e3, containers: [] }),
   ],
-  'a number becomes a text, a truth value a number': [
+  'a number becomes a string, and a boolean a number': [
     pod('a', { priority: 1, hostNetwork: true, containers: [] }),
     pod('b', { priority: '1', hostNetwork: 1, containers: [] }),
     pod('c', { priority: 2, hostNetwork: false, containers: [] }),
   ],
-  'texts hold signs, and are written with escapes': [
+  'strings contain special characters and escapes': [
     pod('a', { hostname: 'plain', containers: [] }),
     pod('b', { hostname: '"},{"', containers: [] }),
     pod('c', { hostname: 'é\u2028\\"\n', containers: [] }),
     pod('d', { hostname: '', containers: [] }),
     pod('e', { hostname: 'plain', containers: [] }),
   ],
-  'a text ends with a backslash, and another one goes on there': [
+  'a string ends with a backslash where another string continues': [
     { metadata: { name: 'a', namespace: 'shop' }, spec: { containers: [], hostname: 'x' } },
     { metadata: { name: 'b', namespace: 'shop' }, spec: { containers: [], hostname: 'x\\' } },
     { metadata: { name: 'c', namespace: 'shop' }, spec: { containers: [], hostname: 'x"}},' } },
   ],
-  'a text becomes a credential, and is one no more': [
+  'a string becomes a credential, and then harmless again': [
     pod('a', { hostname: 'web', containers: [] }),
     pod('b', { hostname: 'https://admin:hunter2@db', containers: [] }),
     pod('c', { hostname: 'web', containers: [] }),
@@ -117,13 +117,13 @@ const cases: Readonly<Record<string, readonly object[]>> = {
     pod('a', { containers: [{ name: 'web', httpHeaders: [{ name: 'Authorization', value: 'none' }] }] }),
     pod('b', { containers: [{ name: 'web', httpHeaders: [{ name: 'Authorization', value: 'hunter2-x9' }] }] }),
   ],
-  'a list without its nulls has other places': [
+  'a list without its nulls has other indexes': [
     pod('a', { containers: [null, container({ name: 'first' }), container({ name: 'second' })] }),
     pod('b', { containers: [null, container({ name: 'second' }), container({ name: 'second' })] }),
     pod('c', { containers: [container({ name: 'zeroth' }), container({ name: 'first' })] }),
     pod('d', { containers: [container({ name: 'first' }), null] }),
   ],
-  'a null takes the place of a value, and a value that of a null': [
+  'a null replaces a value, and a value replaces a null': [
     pod('a', { containers: [], affinity: null, nodeName: 'a' }),
     pod('b', { containers: [], affinity: {}, nodeName: null }),
     pod('c', { containers: [], affinity: null, nodeName: 'c' }),
@@ -134,7 +134,7 @@ const cases: Readonly<Record<string, readonly object[]>> = {
     pod('b', { containers: [], hostname: ['a'] }),
     pod('c', { containers: [], hostname: { a: 'a' } }),
   ],
-  'members are called as those of every object': [
+  'fields are named like properties of Object.prototype': [
     JSON.parse(
       '{"metadata":{"name":"a","namespace":"shop","labels":{"__proto__":"x"}},"spec":{"__proto__":{"a":"b"}}}',
     ),

@@ -36,7 +36,12 @@ const wrong: readonly [string, any, any, RegExp][] = [
     { results: [], causes: [] },
     /not found: service\/selector-matches-no-pods Service shop\/cart noMatch/,
   ],
-  ['one is missing', { fails }, { results: [root], causes: [cause('a')] }, /not found: service\/no-ready-endpoints/],
+  [
+    'an expected finding is missing',
+    { fails },
+    { results: [root], causes: [cause('a')] },
+    /not found: service\/no-ready-endpoints/,
+  ],
   [
     'another object',
     { fails },
@@ -66,7 +71,7 @@ const wrong: readonly [string, any, any, RegExp][] = [
     /not found: access\/csr-pending CertificateSigningRequest csr-1/,
   ],
   [
-    'one too many',
+    'an unexpected finding',
     { fails },
     {
       results: [root, effect, result('node/not-ready', finding('c', 'w', 'no', 'Node'))],
@@ -87,13 +92,13 @@ const wrong: readonly [string, any, any, RegExp][] = [
     /found beside it: service\/selector-matches-no-pods Service shop\/web/,
   ],
   [
-    'the effect leads',
+    'the effect is the first cause',
     { fails },
     { ...asExpected, causes: [cause('b', 'a')] },
     /selector-matches-no-pods .* has to lead, and service\/no-ready-endpoints .* does/,
   ],
   [
-    'the effect stands apart',
+    'the cause does not explain the effect',
     { fails },
     { ...asExpected, causes: [cause('a'), cause('b')] },
     /no-ready-endpoints .* has to follow from/,

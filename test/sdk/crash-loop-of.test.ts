@@ -9,16 +9,31 @@ const running = { running: { startedAt: '2026-01-01T11:00:10Z' } };
 const backOff = { waiting: { reason: 'CrashLoopBackOff' } };
 
 const cases: readonly (readonly [string, ContainerStatus, boolean, string | undefined])[] = [
-  ['it waits for the next attempt', { restartCount: 1, state: backOff, lastState: ended(0) }, false, 'backOff'],
+  [
+    'the container waits for its next restart',
+    { restartCount: 1, state: backOff, lastState: ended(0) },
+    false,
+    'backOff',
+  ],
   ['it waits, and nothing else is known', { state: backOff }, false, 'backOff'],
-  ['it has just been restarted', { restartCount: 3, state: running, lastState: ended(1) }, false, 'flapping'],
-  ['it has just ended', { restartCount: 3, state: ended(1) }, false, 'flapping'],
-  ['a count that is not set is not small', { state: running, lastState: ended(1) }, false, 'flapping'],
-  ['it has run for a while since', { restartCount: 3, state: running, lastState: ended(1) }, true, undefined],
-  ['it was restarted twice', { restartCount: 2, state: running, lastState: ended(1) }, false, undefined],
-  ['it ended well', { restartCount: 3, state: running, lastState: ended(0) }, false, undefined],
-  ['it ran for ten minutes', { restartCount: 3, state: ended(1, '2026-01-01T10:50:05Z') }, false, undefined],
-  ['it waits for its image', { restartCount: 3, state: { waiting: { reason: 'ErrImagePull' } } }, false, undefined],
+  ['the container has just restarted', { restartCount: 3, state: running, lastState: ended(1) }, false, 'flapping'],
+  ['the container has just terminated', { restartCount: 3, state: ended(1) }, false, 'flapping'],
+  ['a missing restartCount does not count as low', { state: running, lastState: ended(1) }, false, 'flapping'],
+  [
+    'the container has run for a while since its restart',
+    { restartCount: 3, state: running, lastState: ended(1) },
+    true,
+    undefined,
+  ],
+  ['the container restarted twice', { restartCount: 2, state: running, lastState: ended(1) }, false, undefined],
+  ['the container exited with code 0', { restartCount: 3, state: running, lastState: ended(0) }, false, undefined],
+  ['the container ran for ten minutes', { restartCount: 3, state: ended(1, '2026-01-01T10:50:05Z') }, false, undefined],
+  [
+    'the container waits for its image',
+    { restartCount: 3, state: { waiting: { reason: 'ErrImagePull' } } },
+    false,
+    undefined,
+  ],
 ];
 
 for (const [name, status, settled, message] of cases)

@@ -4,7 +4,7 @@ import { formatProbe, type Probe } from '../../src/sdk/probes.ts';
 const cases: readonly (readonly [string, Probe, string])[] = [
   ['defaults', { httpGet: { port: 8080 } }, 'GET :8080/, every 10s, timeout 1s, 3 failures'],
   [
-    'all that can be set',
+    'a probe with all fields',
     {
       httpGet: { port: 'http', path: '/healthz', scheme: 'HTTPS' },
       initialDelaySeconds: 5,

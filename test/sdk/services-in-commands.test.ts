@@ -26,15 +26,19 @@ const pod = { kind: 'Pod', metadata: { name: 'web-1', namespace: 'shop', labels:
 const cases: readonly (readonly [string, readonly string[], readonly string[]])[] = [
   ['a word', ['sh', '-c', 'until nslookup db; do sleep 2; done'], ['Service shop/db']],
   ['a URL', ['--url=postgres://user@db:5432/shop?sslmode=off'], ['Service shop/db']],
-  ['with its namespace', ['nc', '-z', 'db.shop', '5432'], ['Service shop/db']],
-  ['of another namespace, with a port', ['--cache=redis.cache:6379'], ['Service cache/redis']],
-  ['of another namespace, in full', ['redis.cache.svc.cluster.local.', 'redis.cache.svc'], ['Service cache/redis']],
-  ['a file is no Service of the namespace conf', ['-c', '/etc/nginx.conf'], []],
-  ['a host outside is none', ['curl', 'https://redis.cache.example.com:443'], []],
-  ['a part of a word is none', ['--db-name=my-db', 'dbs', 'xdb'], []],
-  ['nor is one that leads to the Pod', ['http://web:8080'], []],
-  ['nor one that does not exist', ['nslookup', 'orders'], []],
-  ['each is named once', ['db', 'db:5432'], ['Service shop/db']],
+  ['a Service with its namespace', ['nc', '-z', 'db.shop', '5432'], ['Service shop/db']],
+  ['a Service of another namespace, with a port', ['--cache=redis.cache:6379'], ['Service cache/redis']],
+  [
+    'a Service of another namespace, by its fully qualified name',
+    ['redis.cache.svc.cluster.local.', 'redis.cache.svc'],
+    ['Service cache/redis'],
+  ],
+  ['a file is not a Service of the namespace conf', ['-c', '/etc/nginx.conf'], []],
+  ['an external host is not a Service', ['curl', 'https://redis.cache.example.com:443'], []],
+  ['a part of a word is not a Service', ['--db-name=my-db', 'dbs', 'xdb'], []],
+  ['a Service that selects the Pod itself is ignored', ['http://web:8080'], []],
+  ['a Service that does not exist is ignored', ['nslookup', 'orders'], []],
+  ['each Service is named once', ['db', 'db:5432'], ['Service shop/db']],
 ];
 
 for (const [name, args, refs] of cases)
