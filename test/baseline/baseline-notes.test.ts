@@ -26,7 +26,7 @@ t.test('a baseline of another cluster gives a note, and no error', async t => {
 });
 
 t.test('changed, added and removed checks are named', async t => {
-  t.match(notes({}, { checks: [{ id: 'service/a', version: 2 }] }), [/Changed since.*service\/a from version 1 to 2/]);
+  t.match(notes({}, { checks: [{ id: 'service/a', version: 2 }] }), [/changed since the baseline.*service\/a from version 1 to 2/]);
   const others = Array.from({ length: 8 }, (_, i) => ({ id: `service/${i}`, version: 1 }));
   t.match(notes({}, { checks: others }), [
     /not in the baseline, .* count as new: service\/0, .*service\/4 and 3 more\./,
@@ -36,7 +36,7 @@ t.test('changed, added and removed checks are named', async t => {
 
 t.test('a baseline of some namespaces gives a note', async t => {
   const some = { namespaces: ['shop', 'pay'] };
-  t.match(notes(some, {}), [/looked at shop, pay only/]);
+  t.match(notes(some, {}), [/covers shop, pay only/]);
   t.match(notes(some, { namespaces: ['other'] }), [/only/]);
   t.same(notes(some, { namespaces: ['shop'] }), []);
   t.same(notes({}, { namespaces: ['shop'] }), []);

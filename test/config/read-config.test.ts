@@ -62,7 +62,7 @@ t.test('a syntax error is refused with file, line and column', async t => {
     ['b.json', '{\n  "profile": "all",\n  "skip" []\n}', /^(.*)b\.json:3:\d+: \S/],
     ['c.yaml', 'profile: all\nfailOn: high\nprofile: platform\n', /^(.*)c\.yaml:3:1: Map keys must be unique$/],
     ['d.yaml', 'a:\n\tb: 1\n', /^(.*)d\.yaml:2:1: \S/],
-    ['e.yaml', 'profile: all\n---\nprofile: platform\n', /^(.*)e\.yaml:2:1: .*documents/],
+    ['e.yaml', 'profile: all\n---\nprofile: platform\n', /^(.*)e\.yaml:2:1: .*document, found several/],
   ] as const;
   for (const [name, text, message] of cases) {
     const path = write(t, name, text);

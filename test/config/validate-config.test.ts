@@ -72,27 +72,27 @@ checks:
 
 const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: string])[]>> = {
   'an unknown key is refused with the nearest key': [
-    ['profile: all\nfailon: high', '2:1: the configuration has no "failon"; did you mean "failOn"?'],
-    ['cluster:\n  dns:\n    servcie: x', '3:5: cluster.dns has no "servcie"; did you mean "service"?'],
+    ['profile: all\nfailon: high', '2:1: the configuration has no field "failon"; did you mean "failOn"?'],
+    ['cluster:\n  dns:\n    servcie: x', '3:5: cluster.dns has no field "servcie"; did you mean "service"?'],
     [
       'cluster:\n  dns:\n    somethingElse: x',
-      '3:5: cluster.dns has no "somethingElse"; it knows namespace, service, labels',
+      '3:5: cluster.dns has no field "somethingElse"; valid fields: namespace, service, labels',
     ],
-    ['checks:\n  node/not-ready:\n    enabled: false', '3:5: checks.node/not-ready has no "enabled"; it knows options'],
+    ['checks:\n  node/not-ready:\n    enabled: false', '3:5: checks.node/not-ready has no field "enabled"; valid fields: options'],
   ],
   'an unknown check is refused with the nearest id': [
     [
       'checks:\n  service/no-redy-endpoints: {}',
-      '2:3: checks has no "service/no-redy-endpoints"; did you mean "service/no-ready-endpoints"?',
+      '2:3: checks has no field "service/no-redy-endpoints"; did you mean "service/no-ready-endpoints"?',
     ],
-    ['checks:\n  storage/unbacked: {}', '2:3: checks has no "storage/unbacked"; did you mean "acme:storage/unbacked"?'],
+    ['checks:\n  storage/unbacked: {}', '2:3: checks has no field "storage/unbacked"; did you mean "acme:storage/unbacked"?'],
   ],
   'an unknown option is refused with the nearest option': [
     [
       'checks:\n  service/no-ready-endpoints:\n    options:\n      ignoreScaledToZeor: true',
-      '4:7: checks.service/no-ready-endpoints.options has no "ignoreScaledToZeor"; did you mean "ignoreScaledToZero"?',
+      '4:7: checks.service/no-ready-endpoints.options has no field "ignoreScaledToZeor"; did you mean "ignoreScaledToZero"?',
     ],
-    ['checks:\n  node/not-ready:\n    options:\n      x: 1', '4:7: checks.node/not-ready.options has no "x"'],
+    ['checks:\n  node/not-ready:\n    options:\n      x: 1', '4:7: checks.node/not-ready.options has no field "x"'],
   ],
   'an unknown enum value is refused with the allowed values': [
     [
@@ -106,12 +106,12 @@ const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: str
     ],
   ],
   'a duration has a unit': [
-    ['profile: all\ngrace: 10 minutes', '2:8: grace is a duration such as "90s" or "1h30m", found "10 minutes"'],
+    ['profile: all\ngrace: 10 minutes', '2:8: grace must be a duration such as "90s" or "1h30m", found "10 minutes"'],
     ['timeout: 90', '1:10: timeout must be of type string, found 90'],
-    ['requestTimeout: -5s', '1:17: requestTimeout is a duration such as "90s" or "1h30m", found "-5s"'],
+    ['requestTimeout: -5s', '1:17: requestTimeout must be a duration such as "90s" or "1h30m", found "-5s"'],
     [
       'checks:\n  service/no-ready-endpoints:\n    options:\n      slowerThan: soon',
-      '4:19: checks.service/no-ready-endpoints.options.slowerThan is a duration such as "90s" or "1h30m", found "soon"',
+      '4:19: checks.service/no-ready-endpoints.options.slowerThan must be a duration such as "90s" or "1h30m", found "soon"',
     ],
   ],
   'a value of another type is refused': [
@@ -135,25 +135,25 @@ const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: str
     ['skip: [""]', '1:8: skip.0 must NOT have fewer than 1 characters, found ""'],
   ],
   'invalid expectations and unknown capabilities are refused': [
-    ['expect:\n  node: 3', '2:3: expect has no "node"; did you mean "nodes"?'],
+    ['expect:\n  node: 3', '2:3: expect has no field "node"; did you mean "nodes"?'],
     ['expect: { nodes: 0 }', '1:18: expect.nodes must be >= 1, found 0'],
     ['expect: { namespaces: shop }', '1:23: expect.namespaces must be of type array, found "shop"'],
     ['expect: { uid: "" }', '1:16: expect.uid must NOT have fewer than 1 characters, found ""'],
     [
       'allow: [node-prox]',
-      '1:9: allow.0 is one of events, logs, secrets, node-proxy, metrics, exec, probe, node-access, privileged-pods, history, found "node-prox"; did you mean "node-proxy"?',
+      '1:9: allow.0 must be one of events, logs, secrets, node-proxy, metrics, exec, probe, node-access, privileged-pods, history, found "node-prox"; did you mean "node-proxy"?',
     ],
     [
       'deny: [api]',
-      '1:8: deny.0 is one of events, logs, secrets, node-proxy, metrics, exec, probe, node-access, privileged-pods, history, found "api"',
+      '1:8: deny.0 must be one of events, logs, secrets, node-proxy, metrics, exec, probe, node-access, privileged-pods, history, found "api"',
     ],
-    ['settle: ten', '1:9: settle is a duration such as "90s" or "1h30m", found "ten"'],
+    ['settle: ten', '1:9: settle must be a duration such as "90s" or "1h30m", found "ten"'],
     ['failOnNew: "yes"', '1:12: failOnNew must be of type boolean, found "yes"'],
     ['baseline: ""', '1:11: baseline must NOT have fewer than 1 characters, found ""'],
   ],
   'a plugin is a name, or a folder with a prefix': [
     ['plugins:\n  - { path: ./x }', '2:5: plugins.0 must have required property \'name\', found {"path":"./x"}'],
-    ['plugins:\n  - { path: ./x, name: y, nmae: z }', '2:27: plugins.0 has no "nmae"; did you mean "name"?'],
+    ['plugins:\n  - { path: ./x, name: y, nmae: z }', '2:27: plugins.0 has no field "nmae"; did you mean "name"?'],
     ['plugins: [7]', '1:11: plugins.0 must be of type string, found 7'],
     [
       'plugins:\n  - { path: ./x, name: Not Good }',
@@ -171,7 +171,7 @@ t.test('errors in a code file name the field path instead of line and column', a
   const text = 'export default { checks: { "node/not-redy": {} } };';
   t.equal(
     await complaint(t, text, 'c.mjs'),
-    '(checks.node/not-redy): checks has no "node/not-redy"; did you mean "node/not-ready"?',
+    '(checks.node/not-redy): checks has no field "node/not-redy"; did you mean "node/not-ready"?',
   );
 });
 

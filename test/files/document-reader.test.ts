@@ -47,8 +47,8 @@ t.test('a malformed or truncated List is refused with its line', t => {
   const lines = ['{', '"items": [', '{"a": 1},', '{"a": 2},', '{"a": 3}', ']}'];
   const without = (line: number, text: string): string => lines.with(line, text).join('\n');
   for (const size of sizes) {
-    t.throws(() => read(lines.slice(0, 4).join('\n'), size), { name: 'BrokenFile', line: 4, message: /cut off/ });
-    t.throws(() => read(without(3, '{"a" 2},'), size), { name: 'BrokenFile', line: 4, message: /no JSON/ });
+    t.throws(() => read(lines.slice(0, 4).join('\n'), size), { name: 'BrokenFile', line: 4, message: /truncated/ });
+    t.throws(() => read(without(3, '{"a" 2},'), size), { name: 'BrokenFile', line: 4, message: /not valid JSON/ });
     t.throws(() => read(without(2, '{"a": 1}'), size), { name: 'BrokenFile', line: 4, message: /a comma/ });
     t.throws(() => read(without(5, '}'), size), { name: 'BrokenFile', line: 6 });
   }
@@ -67,7 +67,7 @@ t.test('consecutive Lists and the documents after them are read', t => {
     }
   }
   const lines = ['{"items": [', '1,', '2]}', '{"items": [', '3,', '{"a" 5}]}'];
-  for (const size of sizes) t.throws(() => read(lines.join('\n'), size), { line: 6, message: /a comma|no JSON/ });
+  for (const size of sizes) t.throws(() => read(lines.join('\n'), size), { line: 6, message: /a comma|not valid JSON/ });
   t.end();
 });
 

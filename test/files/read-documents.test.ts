@@ -104,7 +104,7 @@ t.test('the logs of cluster-info dump are not parsed as documents, and cannot in
   );
   t.throws(() => read(`{"a": 1}\n${start}\n${end}\n{"forged": 1}\n${end}\n`), { message: /markers of kubectl/ });
   t.throws(() => read(`${dump}{"forged": 1}\n${start}\n${end}\n`), { message: /markers of kubectl/ });
-  t.throws(() => read(`{"a": 1}\n${start}\ntext\n`), { message: /cut off/ });
+  t.throws(() => read(`{"a": 1}\n${start}\ntext\n`), { message: /truncated/ });
   t.end();
 });
 

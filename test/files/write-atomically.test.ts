@@ -82,7 +82,7 @@ t.test('content is appended to an open file descriptor', { skip: !existsSync('/p
   const folder = t.testdir({ 'out.txt': 'old\n' });
   // These links are like /dev/stdout. The test does not risk the real one.
   for (const descriptor of [1, 2, 3]) symlinkSync(`/proc/self/fd/${descriptor}`, join(folder, `fd${descriptor}`));
-  const module = new URL('../../src/sources/write-atomically.js', import.meta.url).href;
+  const module = new URL('../../src/files/write-atomically.js', import.meta.url).href;
   const write = `import(${JSON.stringify(module)}).then(({ writeAtomically }) => writeAtomically(process.argv[1], ['new']))`;
   const run = (descriptor: number, redirection: string): string =>
     execFileSync('sh', ['-c', `"$0" -e "$1" "$2" ${redirection} | cat`, process.execPath, write, `fd${descriptor}`], {

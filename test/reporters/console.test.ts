@@ -111,7 +111,7 @@ t.test('effects are shown below their cause, with equal effects folded and unexa
     /^ {2}✗ high {5}Service shop\/cart: several/,
     /^ {13}service\/fails@1 · since 2026-01-01T11:00:00Z \(1h\) · explains 10 findings$/,
     /^ {13}└ ✗ 9 findings: Certificate shop\/.*, 6 more \(service\/fails\)$/,
-    /^ {15}└ \? Service shop\/cart: is young \(.* possibly via node\/skipped, not looked at · possibly via node\/undecided, which could not be decided\)$/,
+    /^ {15}└ \? Service shop\/cart: is young \(.* possibly via node\/skipped, not examined · possibly via node\/undecided, which could not be decided\)$/,
   ]);
   t.equal(plain.split('is young').length, 2, 'each finding is told once');
 });

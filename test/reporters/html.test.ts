@@ -191,7 +191,7 @@ t.test('a waived finding shows its expiry, owner and reason, and does not look b
 
 t.test('a folded branch names its known and possible intermediate causes', t => {
   t.match(said(page).replace(/\s+/g, ' '), /9 findings: Certificate shop.*6 more/);
-  t.match(page, 'possibly via node/skipped, not looked at');
+  t.match(page, 'possibly via node/skipped, not examined');
   t.match(page, 'possibly via node/undecided, which could not be decided');
   t.end();
 });
@@ -199,7 +199,7 @@ t.test('a folded branch names its known and possible intermediate causes', t => 
 t.test('a gap is shown with the permission to grant, and never counts as seen', async t => {
   t.match(page, /listing nodes: refused \(403\) to me<\/bdi><p class="facts"><bdi>grant the verb list on nodes/);
   t.match(page, /<code>v1\/Node<\/code><\/th><td class="number">0<\/td><td><strong>no<\/strong>: forbidden/);
-  t.notMatch(page, 'seen in full');
+  t.notMatch(page, 'read completely');
   t.notMatch(page, 'No check reported a problem.');
   const read: RunEventOf<'read'> = { type: 'read', resource: 'v1/Pod', count: 3, gaps: [] };
   const gaps: RunEventOf<'read'>['gaps'] = [{ of: 'v1/Pod', reason: 'timeout', detail: 'listing pods: no answer' }];
@@ -218,7 +218,7 @@ t.test('a gap is shown with the permission to grant, and never counts as seen', 
     [runOf([...passing, result('node/throws')], { exit: 3 }), 'a check broke'],
     [runOf([...passing, result('node/undecided')], { exit: 3 }), 'an object could not be judged'],
   ] as const)
-    t.notMatch(await pageOf(events), 'seen in full', why);
+    t.notMatch(await pageOf(events), 'read completely', why);
   const bare = await pageOf(nothing);
   t.match(said(bare), /INTERRUPTED.*the run was interrupted before its checks were loaded.*No check ran/s);
 });

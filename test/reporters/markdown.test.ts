@@ -63,7 +63,7 @@ t.test('the size limit never drops the verdict of a cluster', async t => {
     return { ...event, result: { ...event.result, findings } };
   });
   const page = await print([...large, ...nothing]);
-  t.ok(page.endsWith('left out: it would be too long. The other reports have them.\n'));
+  t.ok(page.endsWith('omitted because of the size limit. The other reports are complete.\n'));
   t.same(page.split('\n').slice(0, 2), ['- ❌ BLOCKED: `kind.lab`', '- ❓ INTERRUPTED: `nothing`']);
 });
 
@@ -83,5 +83,5 @@ t.test('a summary that would be too long says how much is left out', async t => 
   ).flat();
   const page = await print(many);
   t.ok(Buffer.byteLength(page) < 1_048_576, `${page.length}`);
-  t.match(page, /more parts of this summary left out: it would be too long/);
+  t.match(page, /more parts of this summary omitted because of the size limit/);
 });

@@ -93,14 +93,14 @@ t.test('waivers are examined in every shard, and reported once', async t => {
 t.test('shards of different runs are refused', async t => {
   const digest = (digest: string) => ({ bundle: [{ plugin: 'kubefault', version: '1', digest, checks: 2 }] });
   const rows: readonly (readonly [Partial<Report>, Partial<Report>, RegExp])[] = [
-    [digest('sha256:a'), digest('sha256:b'), /not of one run with 1\.json: the checks/],
-    [{}, { failOn: 'low' }, /not of one run with 1\.json: failOn "low", and not "high"/],
+    [digest('sha256:a'), digest('sha256:b'), /not from the same run as 1\.json: the checks/],
+    [{}, { failOn: 'low' }, /not from the same run as 1\.json: failOn "low", and not "high"/],
     [{}, { failOnNew: true }, /failOnNew/],
     [{}, { namespaces: ['shop'] }, /the namespaces/],
     [{}, { shard: { index: 2, of: 3 } }, /the number of parts/],
     [{ clusterUid: 'a' }, { clusterUid: 'b' }, /the cluster "b", and not "a"/],
     [{}, { shard: { index: 1, of: 2 } }, /part 1 of kind-lab is in 1\.json as well/],
-    [{}, { started: '2027-01-17T12:00:00.000Z' }, /they began more than a day apart/],
+    [{}, { started: '2027-01-17T12:00:00.000Z' }, /the runs started more than a day apart/],
   ];
   for (const [first, second, message] of rows)
     t.throws(() => merge(part(1, 2, first), part(2, 2, second)), refused(message), String(message));
@@ -122,7 +122,7 @@ t.test('several clusters stay separate, and a duplicate run is refused', async t
     reportOf([resultOf()], { cluster: 'b', target: 'b' }),
   ];
   t.same(merge(a, b), [a, b]);
-  t.throws(() => merge(a, b, a), refused(/it is the same run as another file/));
+  t.throws(() => merge(a, b, a), refused(/another file contains the same run/));
 });
 
 t.test('a fleet does not pass if a cluster has no report', async t => {

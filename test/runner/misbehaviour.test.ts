@@ -140,7 +140,7 @@ const misbehaviours: Record<string, { check: AnyCheck; says: RegExp; findings?: 
         for (;;);
       }),
     ),
-    says: /did not return/,
+    says: /timed out after/,
   },
   'returns a promise': { check: examining(async () => {}), says: /returned a promise/ },
   'returns a promise that never settles': { check: examining(() => new Promise(() => {})), says: /returned a promise/ },

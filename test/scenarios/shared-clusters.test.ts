@@ -41,7 +41,7 @@ t.test('findings in the namespaces of other scenarios are ignored, and all other
     'service/a is fail: Service mine/cart: is not',
     'node/d is fail: Node worker: is not',
     'dns/f is inconclusive: denied',
-    'dns/g is error: it threw',
+    'dns/g is error: the check threw',
   ]);
   t.same(
     seen.causes.map(each => each.finding),

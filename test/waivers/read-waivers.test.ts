@@ -135,9 +135,9 @@ const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: str
     ],
   ],
   'an unknown field is refused': [
-    [waiver(`ownr: o, ${terms}`), '2:42: waivers.0 has no "ownr"; did you mean "owner"?'],
-    [`waiver: []\nwaivers: []`, '1:1: the waivers file has no "waiver"; did you mean "waivers"?'],
-    [`checks: []\nwaivers: []`, '1:1: the waivers file has no "checks"; it knows $schema, waivers'],
+    [waiver(`ownr: o, ${terms}`), '2:42: waivers.0 has no field "ownr"; did you mean "owner"?'],
+    [`waiver: []\nwaivers: []`, '1:1: the waivers file has no field "waiver"; did you mean "waivers"?'],
+    [`checks: []\nwaivers: []`, '1:1: the waivers file has no field "checks"; valid fields: $schema, waivers'],
   ],
   'a waiver of gaps or undecided objects cannot have a message or a key': [
     [waiver(`verdict: error, ${terms}`), '2:51: waivers.0.verdict must be one of inconclusive, found "error"'],

@@ -103,7 +103,7 @@ export async function readTar(
   }
   // The parser never ends if the archive was cut short. Stop waiting after 100 turns of the event loop.
   for (let turns = 0; turns < 100 && !isOver(); turns++) await setImmediate();
-  if (!isOver()) throw refusal('the archive is truncated: the end marker is missing');
+  if (!isOver()) throw refusal('the archive is damaged or truncated: the end marker is missing');
   if (failed) throw failed.error;
   if (names.size === 0) throw refusal('the archive contains no files');
 }

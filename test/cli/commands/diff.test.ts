@@ -29,7 +29,7 @@ t.test('the exit code says whether something new blocks', async t => {
       1,
       /^BLOCKED\n {2}1 check has new findings of severity high or worse\n.*New: 1\n {2}✗ high {5}Service shop\/cart: is bad \(service\/a\)\n/s,
     ],
-    ['bad', 'bad', 0, /^OK: nothing new blocks\n.*Still there: 1\n {2}· high/s],
+    ['bad', 'bad', 0, /^OK: nothing new blocks\n.*Still present: 1\n {2}· high/s],
     ['bad', 'fine', 0, /^OK.*Fixed: 1\n {2}✓ high/s],
     [
       'bad',

@@ -127,7 +127,7 @@ t.test('--resource creates a complete package that works at once', async t => {
     exit: 0,
     stdout: /Kept index\.ts, which already existed\. Add certs\/issuer-not-ready to its checks/,
   });
-  t.match(await create('certs/issuer-not-ready', 'cert-manager.io/v1/Issuer'), { exit: 2, stderr: /exists already/ });
+  t.match(await create('certs/issuer-not-ready', 'cert-manager.io/v1/Issuer'), { exit: 2, stderr: /already exists/ });
   t.match(await create('certs/x', 'Certificate'), {
     exit: 2,
     stderr: /<group>\/<version>\/<Kind>.*found "Certificate"/,

@@ -37,7 +37,7 @@ t.test('an invalid file is refused with line and column', async t => {
     t.same([exit, stdout], [2, ''], command);
     t.match(
       stderr,
-      /^kubefault: w\.yaml:2:14: waivers\.0\.check .*; did you mean "service\/no-ready-endpoints"\?\n {2}a working/,
+      /^kubefault: w\.yaml:2:14: waivers\.0\.check .*; did you mean "service\/no-ready-endpoints"\?\n {2}example: /,
     );
     t.equal((await withoutStack(t, ['waivers', command, '--no-config', 'w.ts'], { cwd })).exit, 2);
   }

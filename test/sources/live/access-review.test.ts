@@ -77,7 +77,7 @@ t.test('an unclear answer of the server is unknown, neither allowed nor denied',
   for (const text of ['null', '[]', '"yes"', 'true']) {
     const review = await reviewing(t, (_, response) => response.writeHead(201).end(text));
     t.equal((await review.mayI(pods)).outcome, 'unknown', text);
-    t.match(await review.whoAmI(), { unknown: /names nobody/ });
+    t.match(await review.whoAmI(), { unknown: /contains no user name/ });
   }
 });
 
@@ -115,7 +115,7 @@ t.test('whoAmI returns the user and the groups that the server names', async t =
   });
   t.same(await (await answering({ username: 'jane' })).whoAmI(), { user: 'jane', groups: [] });
   for (const userInfo of [undefined, null, {}, { username: 7 }])
-    t.match(await (await answering(userInfo)).whoAmI(), { unknown: /names nobody/ });
+    t.match(await (await answering(userInfo)).whoAmI(), { unknown: /contains no user name/ });
 });
 
 t.test('the clock difference is the smallest one that fits the times', async t => {

@@ -30,7 +30,7 @@ t.test('JSON and YAML are read from files of any name', t => {
 t.test('a long broken file is refused with its line and column', t => {
   const line = `"${'x'.repeat(98)}",\n`;
   const text = `[\n${line.repeat(20_000)}`;
-  t.throws(() => parse('long.json', text), { message: /^snapshot long\.json:20002:1: .*cut off/ });
+  t.throws(() => parse('long.json', text), { message: /^snapshot long\.json:20002:1: .*truncated/ });
   t.throws(() => parse('long.json', `${text}!]`), {
     message: /^snapshot long\.json:20002:1: the file is not valid JSON: \S/,
   });
@@ -45,7 +45,7 @@ t.test('a document that is nested too deeply is refused before the stack overflo
     'b.yaml': `a: ${'{b: '.repeat(30_000)}`,
   };
   for (const [path, text] of Object.entries(hostile))
-    t.throws(() => parse(path, text), { code: 'ERR_SNAPSHOT', message: /maxDepth|cut off/ }, path);
+    t.throws(() => parse(path, text), { code: 'ERR_SNAPSHOT', message: /maxDepth|truncated/ }, path);
   t.same(parse('a.yaml', `a: "${']'.repeat(2_000)}${'['.repeat(2_000)}"\n`).length, 1, 'text with brackets');
   t.end();
 });
@@ -59,6 +59,6 @@ t.test('a Helm template does not count as a broken file', t => {
   for (const text of templates) t.equal(read('a.yaml', text), 'template', text);
   t.same(parse('a.yaml', 'kind: ConfigMap\ndata:\n  a: |\n    {{ .x }}\n').length, 1);
   t.throws(() => parse('a.yaml', 'kind: ConfigMap\ndata:\n  a: |\n    {{ .x }}\n  b: "cut'), { code: 'ERR_SNAPSHOT' });
-  t.throws(() => parse('a.json', '{"kind": "ConfigMap", "data": {"a": "{{ .x }}'), { message: /cut off/ });
+  t.throws(() => parse('a.json', '{"kind": "ConfigMap", "data": {"a": "{{ .x }}'), { message: /truncated/ });
   t.end();
 });
