@@ -152,7 +152,7 @@ t.test('a healthy cluster has no findings and no inconclusive checks', async t =
   const blind = { ...result('node/not-ready'), verdict: 'inconclusive', gaps: [{ detail: 'list nodes: denied' }] };
   t.same(unhealthy({ results: [blind] }), ['node/not-ready is inconclusive: list nodes: denied']);
   t.match(unhealthy({ results: [{ ...blind, verdict: 'error', gaps: [], error: { message: 'it threw' } }] }), [
-    /is error: the check threw/,
+    /is error: it threw/,
   ]);
 });
 

@@ -55,7 +55,7 @@ t.test('a cluster is recorded, shown, verified and examined again with the same 
   t.equal(statSync(join(cwd, 'x.tar.gz')).mode & 0o777, 0o600);
   t.ok(requests.every(({ method }) => method === 'GET'));
   t.equal((await snapshot('show', 'x.tar.gz')).stdout, created.stdout);
-  t.match((await snapshot('verify', 'x.tar.gz')).stdout, /x\.tar\.gz is whole: \d+ files/);
+  t.match((await snapshot('verify', 'x.tar.gz')).stdout, /x\.tar\.gz is complete: \d+ files/);
 
   const run = (...args: string[]) =>
     withoutStack(t, ['run', '--no-config', '-q', '--profile', 'all', '-o', 'json', '--reproducible', ...args], { cwd });
