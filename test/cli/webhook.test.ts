@@ -51,7 +51,7 @@ t.test('a webhook error gives exit code 2, and the secret URL is not printed', a
   t.equal(refused.exit, 2);
   t.match(
     refused.stderr,
-    /webhook at 127\.0\.0\.1:\d+ did not accept the message: it answered 404 no such hook: \.\.\./,
+    /webhook at 127\.0\.0\.1:\d+ did not accept the message: the response was 404 no such hook: \.\.\./,
   );
   t.notMatch(refused.stderr, /secret/);
   t.match(refused.stdout, /^BLOCKED/, 'the difference is printed all the same');

@@ -99,13 +99,13 @@ const misbehaviours: Record<string, { check: AnyCheck; says: RegExp; findings?: 
     check: examining(() => {
       throw 'broken';
     }),
-    says: /it threw broken/,
+    says: /the check threw broken/,
   },
   'throws undefined': {
     check: examining(() => {
       throw undefined;
     }),
-    says: /it threw undefined/,
+    says: /the check threw undefined/,
   },
   'throws a value with a throwing getter': {
     check: examining(() => {
@@ -132,7 +132,7 @@ const misbehaviours: Record<string, { check: AnyCheck; says: RegExp; findings?: 
     check: examining(() => {
       for (;;);
     }),
-    says: /did not return within 0\.3 s/,
+    says: /timed out after 0\.3 s/,
   },
   'hangs within a fact': {
     check: examining((_, { derive }) =>
