@@ -25,7 +25,7 @@ const layers: readonly { readonly folder: string; readonly packages: readonly st
   {
     folder: 'results',
     packages: [],
-    holds: 'verdicts, findings and events: what is told to others, however it came about',
+    holds: 'verdicts, findings and events: the output of a run',
   },
   {
     folder: 'reporters',
@@ -35,7 +35,7 @@ const layers: readonly { readonly folder: string; readonly packages: readonly st
   {
     folder: 'documents',
     packages: ['node:crypto'],
-    holds: 'what is read by key, such as logs',
+    holds: 'evidence that is read by key, such as logs',
   },
   {
     folder: 'sdk',
@@ -50,12 +50,12 @@ const layers: readonly { readonly folder: string; readonly packages: readonly st
   {
     folder: 'evidence',
     packages: [],
-    holds: 'what was seen and what was not, whoever looked',
+    holds: 'evidence and gaps, independent of the source',
   },
   {
     folder: 'decoding',
     packages: [],
-    holds: 'what a server or file says, as checks see it: the same from every source',
+    holds: 'objects decoded for checks, equal from every source',
   },
   {
     folder: 'causes',
@@ -86,7 +86,7 @@ const layers: readonly { readonly folder: string; readonly packages: readonly st
   {
     folder: 'waivers',
     packages: ['picomatch'],
-    holds: 'what is accepted for a while',
+    holds: 'temporarily accepted findings and gaps',
   },
   {
     folder: 'runner',
@@ -140,7 +140,7 @@ const layers: readonly { readonly folder: string; readonly packages: readonly st
   {
     folder: 'config',
     packages: ['node:fs', 'node:path'],
-    holds: 'a configuration is whole and valid before anything is done with it',
+    holds: 'a configuration is complete and valid before it is used',
   },
   {
     folder: 'scenarios',
@@ -155,7 +155,7 @@ const layers: readonly { readonly folder: string; readonly packages: readonly st
       'type:kind-node-wrapper',
       'yaml',
     ],
-    holds: 'clusters broken, judged as a run does, and repaired',
+    holds: 'clusters broken, examined as in a run, and repaired',
   },
 ];
 
@@ -178,12 +178,12 @@ const others: readonly { readonly from: string; readonly to: readonly string[]; 
   {
     from: 'checks',
     to: ['kubefault/sdk', 'kubefault/resources', 'kubefault/documents'],
-    because: 'a check is pure: what it needs of the world it declares',
+    because: 'a check is pure: it declares all its inputs',
   },
   {
     from: 'clusters/scenarios',
     to: ['kubefault/testing', '../clusters/scenarios'],
-    because: 'a scenario is data and steps: it is run as those of plugins are',
+    because: 'a scenario is data and steps, and runs like a scenario of a plugin',
   },
 ];
 
@@ -243,7 +243,7 @@ async function onlyImports(t: Test, folder: string, isAllowed: (found: Import) =
   );
 }
 
-t.test('every folder of src has its place', async t => {
+t.test('every folder of src belongs to a layer', async t => {
   const entries = await readdir(join(packageRoot, 'src'), { withFileTypes: true });
   const folders = entries.filter(entry => entry.isDirectory()).map(({ name }) => name);
   t.same(folders.toSorted(), [...layers.map(({ folder }) => folder), 'cli'].toSorted());
@@ -251,7 +251,7 @@ t.test('every folder of src has its place', async t => {
 
 const isOwnFile = ({ file, to }: Import): boolean => join('src', to).startsWith(`${join(file, '..')}/`);
 
-t.test('a type has no name that another file exports', async t => {
+t.test('no two files export a type of the same name', async t => {
   const declared = await Promise.all(
     (await files('src')).map(async file => {
       const text = await readFile(join(packageRoot, file), 'utf8');
@@ -264,7 +264,7 @@ t.test('a type has no name that another file exports', async t => {
       t.equal(places.length, 1, `${name}: ${places.map(({ file }) => file).join(', ')}`);
 });
 
-t.test('src has no circle of imports, also not of types', async t => {
+t.test('src has no import cycle, not even of types', async t => {
   const imports = groupBy((await Promise.all((await files('src')).map(importsOf))).flat(), ({ file }) => file);
   const done = new Set<string>();
   const circles: string[] = [];
@@ -279,7 +279,7 @@ t.test('src has no circle of imports, also not of types', async t => {
   t.same(circles, []);
 });
 
-t.test('nobody imports the command line', async t => {
+t.test('no other module imports the command line', async t => {
   const imports = (await Promise.all([...(await files('src')), ...(await files('checks'))].map(importsOf))).flat();
   t.same(
     imports.filter(({ file, to }) => to.startsWith('cli/') && !file.startsWith('src/cli/')),
@@ -287,7 +287,7 @@ t.test('nobody imports the command line', async t => {
   );
 });
 
-t.test('only main.ts and a signal decide how the process ends', async t => {
+t.test('only main.ts and signal handlers exit the process', async t => {
   for (const file of await files('src')) {
     const text = await readFile(join(packageRoot, file), 'utf8');
     t.equal((text.match(/process\.exit\(/g) ?? []).length, file === 'src/cli/main.ts' ? 1 : 0, file);
@@ -324,7 +324,7 @@ t.test('at most seven files lie between the command line and a check', async t =
 
 const main = join(packageRoot, 'dist/src/cli/main.js');
 
-t.test('the client library is loaded for a live cluster only, and next to nothing for help', async t => {
+t.test('the client library is loaded only for a live cluster, and help loads few modules', async t => {
   /** Every file and package that is loaded, if these files are not. */
   const reached = async (entry: string, unless: readonly string[] = []): Promise<ReadonlySet<string>> => {
     const seen = new Set<string>();
@@ -370,7 +370,7 @@ t.test('a check is pure', async t => {
     );
 });
 
-t.test('a check is short, and has two files: what it says, and the facts behind that', async t => {
+t.test('a check is short, and has at most check.ts and facts.ts', async t => {
   const lengths = new Map<string, number>();
   for (const file of await files('checks')) {
     const [, folder = '', name] = /^checks\/([\w-]+\/[\w-]+)\/([\w-]+)\.ts$/.exec(file) ?? [];
@@ -386,7 +386,7 @@ t.test('a check is short, and has two files: what it says, and the facts behind 
   t.ok(most <= 250, `the longest is ${longest} with ${most} lines`);
 });
 
-t.test('there are no drawers for odds and ends', async t => {
+t.test('no file is a collection of unrelated utilities', async t => {
   for (const file of [...(await files('src')), ...(await files('checks'))])
     t.notMatch(file, /\/(utils?|helpers?|types|common|misc)\.ts$/);
 });

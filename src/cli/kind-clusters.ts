@@ -32,7 +32,7 @@ export async function withKindErrors<T>(act: () => Promise<T>): Promise<T> {
 /** Deletes the clusters of runs that were killed. */
 export async function deleteAbandonedClusters(kind: Kind): Promise<void> {
   for (const name of await kind.sweep(ownedPrefix))
-    process.stderr.write(`kubefault: deleted ${name}, which a run had left behind\n`);
+    process.stderr.write(`kubefault: deleted ${name}, which an earlier run left behind\n`);
 }
 
 /** Reads a kind configuration. kind itself validates the content. */
@@ -66,7 +66,7 @@ export interface KindTarget {
   readonly close: () => Promise<void>;
 }
 
-/** Members of `LiveOptions` that select the cluster. The undefined members override flags and the configuration. */
+/** Fields of `LiveOptions` that select the cluster. The undefined fields override flags and the configuration. */
 interface OpenCluster {
   readonly kubeconfig: string;
   readonly context: undefined;
@@ -80,7 +80,7 @@ const connectionTo = ({ kubeconfig }: Cluster): OpenCluster => ({
 });
 
 /**
- * Returns the target of `--kind-cluster`. Its function `open` creates the cluster or finds it. `nameOrFile` is the name of a running cluster, or the path of a kind
+ * Returns the target of `--kind-cluster`. `nameOrFile` is the name of a running cluster, or the path of a kind
  * configuration for a new cluster. `true` stands for a new cluster with one Node.
  */
 export function kindTarget(

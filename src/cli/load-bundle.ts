@@ -20,10 +20,15 @@ export interface BundleFlags {
 /** Adds the options that select the configuration and the plugins. */
 export function bundleOptions(command: Command): Command {
   return command
-    .addOption(envOption('-c, --config <file>', 'default: the nearest kubefault.config.{ts,js,yaml,json} upwards'))
+    .addOption(
+      envOption(
+        '-c, --config <file>',
+        'default: the nearest kubefault.config.{ts,js,yaml,json} in this folder or a parent folder',
+      ),
+    )
     .option('--no-config', 'use no configuration file')
     .addOption(
-      envOption('--plugin <name>', 'a package or folder with further checks (repeatable)').argParser(repeatable),
+      envOption('--plugin <name>', 'a package or folder with additional checks (repeatable)').argParser(repeatable),
     );
 }
 
@@ -87,7 +92,7 @@ const pathInConfig = (configFile: PlacedFile | undefined, path: string | undefin
 /**
  * Reads the baseline of a run, if there is one.
  *
- * @throws KubefaultError if the file is no complete report or baseline.
+ * @throws KubefaultError if the file is not a complete report or baseline.
  */
 export async function loadBaseline(bundle: Configured, pathInFlag?: string): Promise<Baseline | undefined> {
   const path = baselinePath(bundle, pathInFlag);
@@ -116,7 +121,7 @@ export async function loadWaivers(
   const checks = Object.fromEntries(registered.map(({ id, check }) => [id, check]));
   const inConfig = configFile ? resolveWaivers(configFile, config.waivers ?? [], checks) : [];
   const inFile = path === undefined ? [] : await readWaivers(path, checks);
-  // Reports contain these places. Relative places keep reports equal on every machine.
+  // Reports contain these file positions. Relative paths keep reports equal on every machine.
   return [...inConfig, ...inFile].map(waiver => ({ ...waiver, place: relative(process.cwd(), waiver.place) }));
 }
 

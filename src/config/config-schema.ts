@@ -5,7 +5,6 @@ import { waiverList } from '../waivers/waivers-schema.ts';
 
 type JsonSchema = { readonly [keyword: string]: unknown };
 
-/** The schema of a list of names. */
 const names = (description: string): JsonSchema => ({
   type: 'array',
   items: { type: 'string', minLength: 1 },
@@ -29,7 +28,8 @@ export const configSchema = (checks: Readonly<Record<string, AnyCheck>>): JsonSc
     $schema: { type: 'string' },
     plugins: {
       type: 'array',
-      description: 'Further checks: packages, or folders of this file (./checks). Their code runs with your rights.',
+      description:
+        'Additional checks: packages, or folders relative to this file (./checks). Their code runs with your permissions.',
       items: {
         anyOf: [
           { type: 'string', minLength: 1 },
@@ -39,7 +39,7 @@ export const configSchema = (checks: Readonly<Record<string, AnyCheck>>): JsonSc
             required: ['path', 'name'],
             properties: {
               path: { type: 'string', description: 'A folder with <layer>/<name>/check.ts' },
-              name: { type: 'string', pattern: '^[a-z][a-z0-9-]*$', description: 'Prefix of its ids' },
+              name: { type: 'string', pattern: '^[a-z][a-z0-9-]*$', description: 'The prefix of the check ids' },
             },
           },
         ],
@@ -50,34 +50,34 @@ export const configSchema = (checks: Readonly<Record<string, AnyCheck>>): JsonSc
       description: 'Which checks run when none is named. Default: platform; with namespaces: all',
     },
     skip: names('Ids or globs of checks that do not run'),
-    namespaces: names('Only objects of these are examined. Absent or empty: all'),
-    failOn: { enum: [...severities, 'never'], description: 'The least severity that blocks' },
-    failOnNew: { type: 'boolean', description: 'With a baseline: what it has already does not block' },
+    namespaces: names('Only objects in these namespaces are examined. Absent or empty: all namespaces'),
+    failOn: { enum: [...severities, 'never'], description: 'The lowest severity that blocks' },
+    failOnNew: { type: 'boolean', description: 'Only findings that are not in the baseline block' },
     baseline: {
       type: 'string',
       minLength: 1,
       description: 'A report or a baseline to compare with, relative to this file',
     },
     waivers: waiverList,
-    waiversFile: { type: 'string', minLength: 1, description: 'Further waivers, relative to this file' },
+    waiversFile: { type: 'string', minLength: 1, description: 'A file with additional waivers, relative to this file' },
     expect: {
       type: 'object',
-      description: 'What must hold of the cluster, or it is the wrong one',
+      description: 'Conditions that identify the expected cluster. A run refuses any other cluster',
       additionalProperties: false,
       properties: {
         uid: { type: 'string', minLength: 1, description: 'metadata.uid of Namespace kube-system' },
-        nodes: { type: 'integer', minimum: 1, description: 'The least number of Nodes' },
-        namespaces: names('Namespaces that exist'),
+        nodes: { type: 'integer', minimum: 1, description: 'The minimum number of Nodes' },
+        namespaces: names('Namespaces that must exist'),
       },
     },
     allow: capabilityList('What a run may do beyond listing objects'),
-    deny: capabilityList('What a run may not do although it may by default'),
+    deny: capabilityList('Capabilities to deny, although they are allowed by default'),
     settle: duration('How long to wait for young problems'),
     grace: duration('Caps the grace of every check'),
-    timeout: duration('Limit of one check'),
-    requestTimeout: duration('Limit of one request'),
-    runTimeout: duration('Limit of a whole run over one cluster, without the time that settle allows'),
-    qps: { type: 'number', exclusiveMinimum: 0, description: 'Requests a second at most' },
+    timeout: duration('The time limit of one check'),
+    requestTimeout: duration('The time limit of one request'),
+    runTimeout: duration('The time limit of a run over one cluster, excluding the time for settle'),
+    qps: { type: 'number', exclusiveMinimum: 0, description: 'The maximum number of requests per second' },
     probeImage: {
       type: 'string',
       minLength: 1,
@@ -87,20 +87,20 @@ export const configSchema = (checks: Readonly<Record<string, AnyCheck>>): JsonSc
     prometheus: {
       type: 'string',
       pattern: '^https?://',
-      description: 'A Prometheus that has the metrics of the API servers',
+      description: 'The URL of a Prometheus with the metrics of the API servers',
     },
     reporters: names('As with -r: console, junit=out.xml'),
     kubeconfig: { type: 'string', description: 'The kubeconfig file' },
     context: { type: 'string', description: 'The context of the kubeconfig' },
     cluster: {
       type: 'object',
-      description: 'What checks must know of the cluster and no object says',
+      description: 'Facts about the cluster that checks cannot read from its objects',
       additionalProperties: false,
       properties: {
         targetVersion: {
           type: 'string',
           pattern: '^v\\d+\\.\\d+',
-          description: 'The version that it is to be upgraded to',
+          description: 'The target Kubernetes version of the next upgrade',
         },
         clusterDomain: { type: 'string' },
         dns: {
@@ -112,13 +112,13 @@ export const configSchema = (checks: Readonly<Record<string, AnyCheck>>): JsonSc
             labels: { type: 'object', additionalProperties: { type: 'string' } },
           },
         },
-        schedulers: names('Names that Pods may give in spec.schedulerName'),
+        schedulers: names('Valid values of spec.schedulerName in Pods'),
         systemNamespaces: names('Namespaces of the platform'),
       },
     },
     checks: {
       type: 'object',
-      description: 'Options of single checks, by id',
+      description: 'Options of individual checks, by id',
       additionalProperties: false,
       properties: Object.fromEntries(Object.entries(checks).map(([id, check]) => [id, checkSchema(id, check)])),
     },
@@ -152,7 +152,7 @@ const checkSchema = (id: string, check: AnyCheck): JsonSchema => ({
       additionalProperties: false,
       properties: {
         grace: duration('How long a problem may last before it counts'),
-        ...(checksWithPatience.includes(id) && { patience: duration('Another name for grace') }),
+        ...(checksWithPatience.includes(id) && { patience: duration('An alias of grace') }),
         ...(check.options as Record<string, Option> | undefined),
       },
     },

@@ -67,11 +67,11 @@ export class ProtobufDecoder {
       if (part === 'left-out') reader.skip(tag);
       else if (part.shape === 'one') part.sent = this.#value(part, tag);
       else if (part.sent === undefined) part.sent = this.#repeated(part, tag, end);
-      else throw new UnknownField('the items of a list do not follow each other');
+      else throw new UnknownField('the items of a list are not consecutive');
       // The metadata come first.
       if (members === this.#members && part === all[0]) this.#rules.owner = this.#rules.nameInKeeps(part.sent);
     }
-    if (reader.at > end) throw new Malformed('broken protobuf: a part ends behind the object');
+    if (reader.at > end) throw new Malformed('invalid protobuf: a field extends beyond the object');
     const object = new members.PlainObject();
     for (const part of all) {
       const isSent = part.sent !== undefined;
@@ -82,12 +82,12 @@ export class ProtobufDecoder {
       if (value === undefined || (isEmpty && part.isLeftOutIfEmpty)) continue;
       // A field without a name stands for its own fields.
       if (part.name === '') Object.assign(object, value);
-      else this.#rules.setMember(object, part, value);
+      else this.#rules.setField(object, part, value);
     }
     return object;
   }
 
-  /** Reads a value, unless its bytes are those of the last value at this place. */
+  /** Reads a value, unless its bytes are those of the last value at this path. */
   #value(part: ProtobufPart, tag: number): unknown {
     const reader = this.#reader;
     if ((tag & 7) === 0) return part.type === 'bool' ? reader.varint() !== 0 : reader.int();

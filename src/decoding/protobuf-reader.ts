@@ -21,7 +21,7 @@ export class ProtobufReader {
     if (byte !== undefined && byte < 128) return byte;
     let value = 0;
     for (let factor = 1; ; factor *= 128) {
-      if (byte === undefined || factor > 2 ** 63) throw new Malformed('broken protobuf: a number does not end');
+      if (byte === undefined || factor > 2 ** 63) throw new Malformed('invalid protobuf: a varint is not terminated');
       value += (byte & 127) * factor;
       if (byte < 128) return value;
       byte = bytes[this.at++];
@@ -42,7 +42,7 @@ export class ProtobufReader {
   end(): number {
     const length = this.varint();
     const end = this.at + length;
-    if (end > this.bytes.length) throw new Malformed('broken protobuf: a part ends behind the answer');
+    if (end > this.bytes.length) throw new Malformed('invalid protobuf: a field extends beyond the response');
     return end;
   }
 
@@ -114,19 +114,19 @@ const longestShared = 64;
 
 function textOf(bytes: Buffer, start: number, end: number): string {
   if (end - start > longestShared) return bytes.toString('utf8', start, end);
-  let place = end - start;
+  let index = end - start;
   let allBits = 0;
   for (let i = start; i < end; i++) {
     const byte = bytes[i] as number;
-    place = (place * 31 + byte) | 0;
+    index = (index * 31 + byte) | 0;
     allBits |= byte;
   }
   if (allBits > 127) return bytes.toString('utf8', start, end);
-  place &= texts.length - 1;
-  const known = texts[place];
+  index &= texts.length - 1;
+  const known = texts[index];
   if (known !== undefined && isEqual(known, bytes, start, end)) return known;
   const text = bytes.toString('latin1', start, end);
-  texts[place] = text;
+  texts[index] = text;
   return text;
 }
 

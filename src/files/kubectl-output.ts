@@ -1,4 +1,4 @@
-import { BrokenFile, placeAt } from './broken-file.ts';
+import { BrokenFile, positionAt } from './broken-file.ts';
 
 /** Lines that kubectl and oc print instead of objects. */
 const errors: readonly RegExp[] = [
@@ -53,16 +53,16 @@ export class KubectlLogs {
     if (mark === undefined) return undefined;
     if (mark === 'END' || this.#containers.has(container))
       throw new BrokenFile(
-        `the log of container ${container} has marks of kubectl in it: record it with --output-directory`,
-        placeAt(text, start),
+        `the log of container ${container} contains START or END markers of kubectl: record the cluster with --output-directory`,
+        positionAt(text, start),
       );
     this.#containers.add(container);
     const endMark = `==== END logs for container ${container} ====`;
     const endMarkStart = text.indexOf(endMark, start);
     if (endMarkStart < 0)
       throw new BrokenFile(
-        `it ends too early (it was cut off): the log of container ${container} has no end`,
-        placeAt(text, text.length),
+        `the file is truncated: the log of container ${container} has no END marker`,
+        positionAt(text, text.length),
       );
     const end = endMarkStart + endMark.length;
     this.all.push({ pod, text: text.subarray(start, end) });

@@ -7,7 +7,7 @@ import type { PlacedFile } from './placed-file.ts';
 /**
  * Validates a file by a JSON Schema. `what` names the file in messages, such as "the configuration".
  *
- * @throws KubefaultError with the place of the first error, what was expected and found, and the nearest valid name.
+ * @throws KubefaultError with the position of the first error, what was expected and found, and the nearest valid name.
  */
 export function validateFile(file: PlacedFile, schema: object, what: string): void {
   // The schema contains options of plugins. If a plugin uses an unknown keyword, `compile` throws, and its author
@@ -43,7 +43,7 @@ const pathOf = ({ instancePath }: ErrorObject): readonly (string | number)[] =>
     .map(part => (/^\d+$/.test(part) ? Number(part) : part));
 
 /**
- * Returns the place of an error in the file, and the reason for the user: `severity is one of low, high, found "hgih"`.
+ * Returns the position of an error, and the reason: `severity must be one of low, high, found "hgih"`.
  */
 function placeAndReason(
   file: PlacedFile,
@@ -60,23 +60,25 @@ function placeAndReason(
       const name = String(params['additionalProperty']);
       const known = Object.keys((error.parentSchema?.['properties'] ?? {}) as object);
       const best = nearest(name, known);
-      const allowed = known.length > 0 && known.length <= 20 ? `; it knows ${known.join(', ')}` : '';
+      const allowed = known.length > 0 && known.length <= 20 ? `; valid fields: ${known.join(', ')}` : '';
       return {
         place: file.place([...path, name], 'key'),
-        reason: `${at} has no "${name}"${best ? `; did you mean "${best}"?` : allowed}`,
+        reason: `${at} has no field "${name}"${best ? `; did you mean "${best}"?` : allowed}`,
       };
     }
     case 'enum': {
       const allowed = (params['allowedValues'] as readonly unknown[]).map(String);
       const best = nearest(String(error.data), allowed);
-      return atValue(`${at} is one of ${allowed.join(', ')}, found ${found}${best ? `; did you mean "${best}"?` : ''}`);
+      return atValue(
+        `${at} must be one of ${allowed.join(', ')}, found ${found}${best ? `; did you mean "${best}"?` : ''}`,
+      );
     }
     case 'format':
-      return atValue(`${at} is a ${String(params['format'])} such as "90s" or "1h30m", found ${found}`);
+      return atValue(`${at} must be a ${String(params['format'])} such as "90s" or "1h30m", found ${found}`);
     case 'type':
-      return atValue(`${at} is of type ${String(params['type'])}, found ${found.slice(0, 60)}`);
+      return atValue(`${at} must be of type ${String(params['type'])}, found ${found.slice(0, 60)}`);
     case 'pattern':
-      if (params['pattern'] === notBlank) return atValue(`${at} says nothing: it needs a text`);
+      if (params['pattern'] === notBlank) return atValue(`${at} must not be empty`);
   }
   return atValue(`${at} ${error.message ?? 'is not valid'}, found ${found.slice(0, 60)}`);
 }

@@ -17,12 +17,12 @@ export type Destination =
   | { readonly type: 'stream'; readonly stream: NodeJS.WriteStream };
 
 /** The most links that are followed, as in Linux. */
-const mostLinks = 40;
+const maxLinks = 40;
 
 /** Finds out what a path leads to, such as standard output for `/dev/stdout`. Follows links, even to a missing file. */
 export async function destinationOf(path: string): Promise<Destination> {
   let target = path;
-  for (let links = 0; links <= mostLinks; links++) {
+  for (let links = 0; links <= maxLinks; links++) {
     const folder = await realpath(dirname(target));
     target = join(folder, basename(target));
     const isFileDescriptor = folder === '/dev/fd' || /^\/proc\/\d+\/fd$/.test(folder);
@@ -39,7 +39,7 @@ export async function destinationOf(path: string): Promise<Destination> {
     if (error.code === 'ENOENT') return undefined;
     throw error;
   });
-  if (found?.isDirectory()) throw Object.assign(new Error('it is a directory'), { code: 'EISDIR' });
+  if (found?.isDirectory()) throw Object.assign(new Error('the path is a directory'), { code: 'EISDIR' });
   const isFile = found === undefined || found.isFile();
   return { type: isFile ? 'file' : 'device', path: target };
 }

@@ -36,7 +36,7 @@ function issuesOf(run: WholeRun): readonly object[] {
     .map(({ id, lines }) =>
       issue({
         check: id,
-        text: `could not be told: ${lines[0] ?? ''}`,
+        text: `could not be decided: ${lines[0] ?? ''}`,
         severity: 'critical',
         fingerprint: fingerprintOf(cluster, id),
         path: pathOfCheck(cluster, id),
@@ -53,7 +53,7 @@ interface Issue {
   readonly path: string;
 }
 
-/** Writes an issue with the members that GitLab reads. */
+/** Writes an issue with the fields that GitLab reads. */
 const issue = ({ check, text, severity, fingerprint, path }: Issue): object => ({
   description: oneLine(text),
   check_name: check,

@@ -22,7 +22,7 @@ export function exitText(exit: ExitCode): string {
 
 /** The first line of a report: whether the run blocks, and which profile was left out. */
 export const gateText = (run: WholeRun): string =>
-  `${examinedNothing(run) ? 'OK: nothing was there to examine' : exitText(run.end.exit)}${leftOutProfile(run)}`;
+  `${examinedNothing(run) ? 'OK: there was nothing to examine' : exitText(run.end.exit)}${leftOutProfile(run)}`;
 
 /** Does the run pass although its checks had no object to examine? */
 const examinedNothing = ({ end, checks }: WholeRun): boolean =>
@@ -74,7 +74,7 @@ export const explainsText = ({ explained, explainedElsewhere }: CauseTree): read
     explainedElsewhere > 0 && `one of several causes of ${plural(explainedElsewhere, 'finding')} above`,
   ]);
 
-/** A finding in one line, for formats without a place for details: `Node worker-1: is cordoned; fix: ...`. */
+/** A finding in one line, for formats without room for details: `Node worker-1: is cordoned; fix: ...`. */
 export const findingText = ({ on, text, repair }: Finding): string =>
   `${nameOf(on)}: ${text}${repair === undefined ? '' : `; fix: ${repair}`}`;
 

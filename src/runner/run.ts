@@ -76,7 +76,6 @@ export async function* run(options: RunOptions): AsyncGenerator<RunEvent> {
   };
 }
 
-/** The first event of a run. */
 const startOf = (options: RunOptions, clock: Clock): RunEventOf<'start'> => ({
   type: 'start',
   target: options.source.target,
@@ -185,7 +184,7 @@ function absentEvidence(
 ): readonly string[] {
   const { plan, limit, namespaces, scope } = options;
   const absent = [
-    ...(limit?.reached === undefined ? [] : [`${limit.reached}: what was not read by then is missing`]),
+    ...(limit?.reached === undefined ? [] : [`${limit.reached}: some evidence was not read`]),
     ...missingEssentials(tables, namespaces),
     ...unknownExpectations,
   ];

@@ -10,7 +10,7 @@ import type { RawObject } from '../sources/raw-object.ts';
 import { type Conditions, examine } from './judge.ts';
 import { type Path, spy } from './spy.ts';
 
-/** Members that identify an object. The laws never mask or remove these members, because objects are found by them. */
+/** Fields that identify an object. The laws never mask or remove these fields, because objects are found by them. */
 const identity = new Set(['kind', 'apiVersion', 'metadata', 'metadata.name', 'metadata.namespace']);
 
 /** The namespaces in which a fixture has objects. */
@@ -26,7 +26,7 @@ export const blind =
   (of: string, reason: (typeof gapReasons)[number], namespace?: string) =>
   (collected: Collected): Collected => {
     if (collected.resource.id !== of) return collected;
-    const gap = { of, reason, detail: `taken away to see what happens (${reason})` };
+    const gap = { of, reason, detail: `removed for this test (${reason})` };
     if (namespace === undefined) return { ...collected, objects: [], gap };
     if (!collected.resource.namespaced) return collected;
     const objects = collected.objects.filter(object => object.metadata.namespace !== namespace);
@@ -38,7 +38,7 @@ export const unread =
   (of: string, reason: (typeof gapReasons)[number]) =>
   (want: DocumentRequest, answered: DocumentAnswer): DocumentAnswer =>
     want.document.id === of
-      ? { gap: documentGap(want, reason, `taken away to see what happens (${reason})`), at: answered.at }
+      ? { gap: documentGap(want, reason, `removed for this test (${reason})`), at: answered.at }
       : answered;
 
 /**
@@ -48,8 +48,8 @@ export const unread =
 export const mask =
   (object: RawObject, path: Path, keeps: readonly string[] = []) =>
   (collected: Collected): Collected => {
-    const place = path.map(part => `["${part}"]`).join('');
-    const masks = [...(collected.resource.masks ?? []), place];
+    const maskPath = path.map(part => `["${part}"]`).join('');
+    const masks = [...(collected.resource.masks ?? []), maskPath];
     // `ConfigMap kube-system/coredns data.Corefile` keeps the value at the path `data.Corefile`.
     const otherKeeps = keeps.filter(kept => !segments(kept).join('.').endsWith(path.join('.')));
     const decodeMasked = (): AnyObject =>
@@ -66,31 +66,27 @@ const isDecodedFrom = ({ kind, metadata }: RawObject, decoded: AnyObject): boole
   metadata?.namespace === decoded.metadata.namespace;
 
 /** A value that a check reads: the object in the fixture, and the path in this object. */
-interface PlaceRead {
+interface PathRead {
   readonly object: RawObject;
   readonly path: Path;
 }
 
-/** Finds every value that a check reads in a fixture, except the members in `identity`. */
-export function pathsRead(
-  check: AnyCheck,
-  objects: readonly RawObject[],
-  conditions: Conditions,
-): readonly PlaceRead[] {
-  /** By the name of the object and the path, so that each place is listed once. */
-  const places = new Map<string, PlaceRead>();
+/** Finds every value that a check reads in a fixture, except the fields in `identity`. */
+export function pathsRead(check: AnyCheck, objects: readonly RawObject[], conditions: Conditions): readonly PathRead[] {
+  /** By the name of the object and the path, so that each path is listed once. */
+  const found = new Map<string, PathRead>();
   const watchObject = (decoded: AnyObject): AnyObject =>
     spy(decoded, path => {
       if (identity.has(path.join('.'))) return;
       const object = objects.find(candidate => isDecodedFrom(candidate, decoded));
       if (object && valueAt(object, path) !== undefined)
-        places.set(`${formatRef(toRef(decoded))} ${path.join('.')}`, { object, path });
+        found.set(`${formatRef(toRef(decoded))} ${path.join('.')}`, { object, path });
     });
   const watchDocument = (want: DocumentRequest, answered: DocumentAnswer): DocumentAnswer => {
     const object = documentIn(objects, want);
     if (!object || !answered.answer?.json) return answered;
     const json = spy(answered.answer.json as AnyObject, path =>
-      places.set(`${nameOf(want)} ${path.join('.')}`, { object, path: ['json', ...path] }),
+      found.set(`${nameOf(want)} ${path.join('.')}`, { object, path: ['json', ...path] }),
     );
     return { ...answered, answer: { ...answered.answer, json } };
   };
@@ -98,7 +94,7 @@ export function pathsRead(
     change: collected => ({ ...collected, objects: collected.objects.map(watchObject) }),
     answer: watchDocument,
   });
-  return [...places.values()];
+  return [...found.values()];
 }
 
 /** The value at a path. Undefined: a part of the path does not exist. */

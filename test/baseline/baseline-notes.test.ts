@@ -25,18 +25,18 @@ t.test('a baseline of another cluster gives a note, and no error', async t => {
   ]);
 });
 
-t.test('checks that changed, came or went are named', async t => {
-  t.match(notes({}, { checks: [{ id: 'service/a', version: 2 }] }), [/Changed since.*service\/a from version 1 to 2/]);
+t.test('changed, added and removed checks are named', async t => {
+  t.match(notes({}, { checks: [{ id: 'service/a', version: 2 }] }), [/changed since the baseline.*service\/a from version 1 to 2/]);
   const others = Array.from({ length: 8 }, (_, i) => ({ id: `service/${i}`, version: 1 }));
   t.match(notes({}, { checks: others }), [
-    /Not in that run, .* counts as new: service\/0, .*service\/4 and 3 more\./,
-    /not looked at now: service\/a\./,
+    /not in the baseline, .* count as new: service\/0, .*service\/4 and 3 more\./,
+    /did not run now: service\/a\./,
   ]);
 });
 
 t.test('a baseline of some namespaces gives a note', async t => {
   const some = { namespaces: ['shop', 'pay'] };
-  t.match(notes(some, {}), [/looked at shop, pay only/]);
+  t.match(notes(some, {}), [/covers shop, pay only/]);
   t.match(notes(some, { namespaces: ['other'] }), [/only/]);
   t.same(notes(some, { namespaces: ['shop'] }), []);
   t.same(notes({}, { namespaces: ['shop'] }), []);

@@ -14,7 +14,7 @@ const items = Array.from({ length: 50 }, (_, i) => ({ name: `é${i}`, text: `"],
 const list = { kind: 'List', metadata: { items: [1] }, items, after: [2] };
 const sizes = [1, 7, 1_000, 1_000_000];
 
-t.test('whatever the pieces are, the documents are the same', t => {
+t.test('the documents are the same for any chunk size', t => {
   const forms = {
     pretty: JSON.stringify(list, undefined, 4),
     minified: JSON.stringify(list),
@@ -34,7 +34,7 @@ t.test('whatever the pieces are, the documents are the same', t => {
   t.end();
 });
 
-t.test('all of the text is seen, and no string in two parts', t => {
+t.test('the observer sees all of the text, and no string is split', t => {
   for (const size of sizes) {
     const seen: string[] = [];
     read(JSON.stringify(list), size, text => seen.push(text.toString()));
@@ -43,19 +43,19 @@ t.test('all of the text is seen, and no string in two parts', t => {
   t.end();
 });
 
-t.test('a List that is broken or cut off is refused with its line', t => {
+t.test('a malformed or truncated List is refused with its line', t => {
   const lines = ['{', '"items": [', '{"a": 1},', '{"a": 2},', '{"a": 3}', ']}'];
   const without = (line: number, text: string): string => lines.with(line, text).join('\n');
   for (const size of sizes) {
-    t.throws(() => read(lines.slice(0, 4).join('\n'), size), { name: 'BrokenFile', line: 4, message: /cut off/ });
-    t.throws(() => read(without(3, '{"a" 2},'), size), { name: 'BrokenFile', line: 4, message: /no JSON/ });
+    t.throws(() => read(lines.slice(0, 4).join('\n'), size), { name: 'BrokenFile', line: 4, message: /truncated/ });
+    t.throws(() => read(without(3, '{"a" 2},'), size), { name: 'BrokenFile', line: 4, message: /not valid JSON/ });
     t.throws(() => read(without(2, '{"a": 1}'), size), { name: 'BrokenFile', line: 4, message: /a comma/ });
     t.throws(() => read(without(5, '}'), size), { name: 'BrokenFile', line: 6 });
   }
   t.end();
 });
 
-t.test('Lists in a row, and what follows them', t => {
+t.test('consecutive Lists and the documents after them are read', t => {
   const row = [list, { kind: 'Pod', text: 'x'.repeat(100_000) }, { items: [] }, list, { a: 1 }];
   const log = ['START', 'END'].map(sign => `==== ${sign} logs for container c of pod shop/a ====\n`);
   for (const between of ['', '\n']) {
@@ -67,7 +67,7 @@ t.test('Lists in a row, and what follows them', t => {
     }
   }
   const lines = ['{"items": [', '1,', '2]}', '{"items": [', '3,', '{"a" 5}]}'];
-  for (const size of sizes) t.throws(() => read(lines.join('\n'), size), { line: 6, message: /a comma|no JSON/ });
+  for (const size of sizes) t.throws(() => read(lines.join('\n'), size), { line: 6, message: /a comma|not valid JSON/ });
   t.end();
 });
 

@@ -36,7 +36,12 @@ const wrong: readonly [string, any, any, RegExp][] = [
     { results: [], causes: [] },
     /not found: service\/selector-matches-no-pods Service shop\/cart noMatch/,
   ],
-  ['one is missing', { fails }, { results: [root], causes: [cause('a')] }, /not found: service\/no-ready-endpoints/],
+  [
+    'an expected finding is missing',
+    { fails },
+    { results: [root], causes: [cause('a')] },
+    /not found: service\/no-ready-endpoints/,
+  ],
   [
     'another object',
     { fails },
@@ -66,7 +71,7 @@ const wrong: readonly [string, any, any, RegExp][] = [
     /not found: access\/csr-pending CertificateSigningRequest csr-1/,
   ],
   [
-    'one too many',
+    'an unexpected finding',
     { fails },
     {
       results: [root, effect, result('node/not-ready', finding('c', 'w', 'no', 'Node'))],
@@ -87,13 +92,13 @@ const wrong: readonly [string, any, any, RegExp][] = [
     /unexpected: service\/selector-matches-no-pods Service shop\/web/,
   ],
   [
-    'the effect leads',
+    'the effect is the first cause',
     { fails },
     { ...asExpected, causes: [cause('b', 'a')] },
     /first cause service\/selector-matches-no-pods .*, found service\/no-ready-endpoints/,
   ],
   [
-    'the effect stands apart',
+    'the cause does not explain the effect',
     { fails },
     { ...asExpected, causes: [cause('a'), cause('b')] },
     /does not explain service\/no-ready-endpoints/,
@@ -109,7 +114,7 @@ for (const [name, scenario, seen, pattern] of wrong)
     );
   });
 
-t.test('what may come about or not is let pass, whatever its object', async t => {
+t.test('an optional finding is accepted on any object', async t => {
   const more = result('node/lease-stale', finding('c', 'w', 'old', 'Node'));
   const seen = { results: [root, effect, more], causes: [cause('a', 'b'), cause('c')] };
   t.same(disagreements({ fails, mayFail: { 'node/lease-stale': 'a reason' } }, 'kind', seen), []);
@@ -128,7 +133,7 @@ t.test('<worker> is the Node of that name', async t => {
   t.not(disagreements(scenario, 'prod', seen).length, 0);
 });
 
-t.test('a cause of its own is let stand apart where that is said', async t => {
+t.test('a finding that is declared as a separate cause is accepted', async t => {
   const apart = {
     ...fails,
     'service/no-ready-endpoints': [{ on: 'Service shop/cart', message: 'noEndpoint', apart: true as const }],
@@ -136,7 +141,7 @@ t.test('a cause of its own is let stand apart where that is said', async t => {
   t.same(disagreements({ fails: apart }, 'kind', { ...asExpected, causes: [cause('a'), cause('b')] }), []);
 });
 
-t.test('healthy is: nothing found, nothing that could not be told', async t => {
+t.test('a healthy cluster has no findings and no inconclusive checks', async t => {
   t.same(
     unhealthy({ results: [result('node/not-ready'), { ...result('node/lease-stale'), verdict: 'not-applicable' }] }),
     [],
@@ -151,7 +156,7 @@ t.test('healthy is: nothing found, nothing that could not be told', async t => {
   ]);
 });
 
-t.test('a star stands for what the cluster makes up, and for nothing else', async t => {
+t.test('a star matches only generated parts of a name', async t => {
   const pending = (name: string): any => ({
     results: [result('access/csr-pending', finding('f', name, 'pending', 'Node'))],
     causes: [cause('f')],
@@ -162,7 +167,7 @@ t.test('a star stands for what the cluster makes up, and for nothing else', asyn
     t.match(disagreements(named(on), 'kind', pending('csr-x7k2p')), [/^not found/], on);
 });
 
-t.test('one of several messages is enough, and none of them is missed as any other', async t => {
+t.test('one of several alternative messages is enough, and at least one is required', async t => {
   const one = (...message: readonly string[]) => ({
     'service/selector-matches-no-pods': [{ on: 'Service shop/cart', message }],
   });

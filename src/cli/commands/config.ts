@@ -6,7 +6,7 @@ import { notesOnWaivers } from '../../results/waiver.ts';
 import { type Bundle, type BundleFlags, bundleOptions, loadBundle } from '../load-bundle.ts';
 import { durationOf } from '../options.ts';
 import { planReports } from '../reports.ts';
-import { runTermsOf } from '../run-terms.ts';
+import { runSettingsOf } from '../run-settings.ts';
 
 interface Flags extends Omit<BundleFlags, 'config'> {
   readonly config?: string | false;
@@ -14,11 +14,11 @@ interface Flags extends Omit<BundleFlags, 'config'> {
 
 export function define(command: Command): void {
   bundleOptions(command.command('validate'))
-    .argument('[file]', 'default: the nearest one upwards')
-    .description('hold a configuration, with all that it names, to what a run would say of it')
+    .argument('[file]', 'default: the nearest configuration file in this folder or a parent folder')
+    .description('validate a configuration and the files that it references')
     .action(async (file: string | undefined, flags: Flags) => {
       const bundle = await load(file, flags);
-      const { baseline, onlyNew, waivers } = await runTermsOf(bundle, [], {});
+      const { baseline, onlyNew, waivers } = await runSettingsOf(bundle, [], {});
       await planReports(bundle.config.reporters ?? []);
       durationOf(bundle.config.requestTimeout, '--request-timeout');
       // The first plugin has the built-in checks.
@@ -33,9 +33,9 @@ export function define(command: Command): void {
       process.stdout.write(`✓ ${nameOf(bundle)}: ${about.join(', ')}\n`);
     });
   bundleOptions(command.command('print'))
-    .argument('[file]', 'default: the nearest one upwards')
-    .description('print what a run would take from the configuration, with what it leaves to the defaults')
-    .addOption(new Option('-o, --output <format>', 'how').choices(['yaml', 'json']).default('yaml'))
+    .argument('[file]', 'default: the nearest configuration file in this folder or a parent folder')
+    .description('print the effective configuration, including defaults')
+    .addOption(new Option('-o, --output <format>', 'the output format').choices(['yaml', 'json']).default('yaml'))
     .action(async (file: string | undefined, flags: Flags & { readonly output: 'yaml' | 'json' }) => {
       const bundle = await load(file, flags);
       const profile = defaultProfile(bundle.config.namespaces);

@@ -14,7 +14,7 @@ import { listenForSignals } from '../listen.ts';
 import { type Bundle, type BundleFlags, bundleOptions, loadBundle, whyPending } from '../load-bundle.ts';
 import { durationOf, envOption, oneClusterOption } from '../options.ts';
 import { openRecording } from '../recordings.ts';
-import { optionsOf, settingsOf } from '../run-terms.ts';
+import { optionsOf, settingsOf } from '../run-settings.ts';
 import { capabilityOptions, type SelectionFlags, selectionOf } from '../selection-options.ts';
 import {
   capabilityDetailOptions,
@@ -34,15 +34,20 @@ interface Flags extends TargetFlags, SelectionFlags, BundleFlags {
 
 export function define(command: Command, setExitCode: (exit: number) => void): void {
   bundleOptions(command)
-    .argument('<check>', 'the id: service/no-ready-endpoints')
-    .option('--on <object>', 'what the check reads, applies and reports there: "Pod shop/web-1"')
+    .argument('<check>', 'the id of the check, such as service/no-ready-endpoints')
+    .option('--on <object>', 'trace what the check reads and reports for one object: "Pod shop/web-1"')
     .optionsGroup('With --on:');
   targetOptions(command)
     .addOption(
-      oneClusterOption('--snapshot <path>', 'a recording in place of a cluster').conflicts(['kubeconfig', 'context']),
+      oneClusterOption('--snapshot <path>', 'read a recording instead of a cluster').conflicts([
+        'kubeconfig',
+        'context',
+      ]),
     )
-    .addOption(envOption('--captured-at <time>', 'when the recording ended, as for kubefault run'))
-    .addOption(envOption('--history <file>', 'an earlier recording of the same cluster, for checks that compare'));
+    .addOption(envOption('--captured-at <time>', 'when the recording was made, as for kubefault run'))
+    .addOption(
+      envOption('--history <file>', 'an earlier recording of the same cluster, for checks that compare two times'),
+    );
   requestOptions(capabilityDetailOptions(capabilityOptions(command))).action(async (id: string, flags: Flags) => {
     const bundle = await loadBundle(flags);
     const found = bundle.registered.find(entry => entry.id === id);
@@ -70,7 +75,7 @@ async function explainOn(entry: Registered, on: string, { config, registered }: 
   const source = history ? withHistory(current, history) : current;
   const evidence = new Evidence(source, planned, undefined);
   const options = optionsOf(config, entry);
-  const terms = {
+  const examineOptions = {
     settings: settingsOf(config),
     options,
     grace: durationOf(config.grace, '--grace', 'explain'),
@@ -82,13 +87,13 @@ async function explainOn(entry: Registered, on: string, { config, registered }: 
     const { signal } = interruption;
     // `trace` needs complete evidence. This first examination fetches the documents that the check asks for.
     for await (const _ of examine([entry], {
-      ...terms,
+      ...examineOptions,
       evidence,
       signal,
       optionsOf: () => options,
       findingTimes: undefined,
     }));
-    const traced = trace(entry, evidence, terms, on);
+    const traced = trace(entry, evidence, examineOptions, on);
     const gaps = unseenSubjects(entry, evidence);
     if (traced.length === 0 && gaps.length > 0) {
       process.stdout.write(`${entry.id} on ${on}\n  cannot tell: ${gaps.map(({ detail }) => detail).join('; ')}\n`);
@@ -98,7 +103,7 @@ async function explainOn(entry: Registered, on: string, { config, registered }: 
       const kinds = subjectsOf(entry.check).map(kindOf).join(', ');
       throw failure('ERR_NOT_EXAMINED', { on, check: entry.id, kinds });
     }
-    process.stdout.write(traced.map(object => explanationText(entry, terms, object)).join('\n'));
+    process.stdout.write(traced.map(object => explanationText(entry, examineOptions, object)).join('\n'));
     return 0;
   } finally {
     interruption.stop();

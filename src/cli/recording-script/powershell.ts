@@ -1,5 +1,5 @@
 import { journalMarks, journalName } from '../../sources/recording/script-recording-format.ts';
-import { mostLogs, type Request } from './requests.ts';
+import { maxLogs, type Request } from './requests.ts';
 
 /** Writes a text as a string of PowerShell. */
 const quoted = (text: string): string => `'${text.replaceAll("'", "''")}'`;
@@ -23,10 +23,10 @@ export const powershellScript = (
   requests: readonly Request[],
   hasLogs: boolean,
 ): string => `# Records a Kubernetes cluster with kubectl. Usage: .\\record.ps1 [FOLDER] [-Context CONTEXT]
-# Judge the folder on any machine: kubefault run --snapshot FOLDER
+# Examine the folder on any machine: kubefault run --snapshot FOLDER
 #
-# NOTHING IS REDACTED. The folder holds ConfigMaps, environment variables and logs as they are.
-# Make a redacted recording before you hand anything on: kubefault snapshot create redacted.tar.gz --snapshot FOLDER
+# NOTHING IS REDACTED. The folder contains ConfigMaps, environment variables and logs as they are.
+# Create a redacted recording before you share anything: kubefault snapshot create redacted.tar.gz --snapshot FOLDER
 param([string]$Folder = 'kubefault-recording', [string]$Context = '')
 $flags = @()
 if ($Context -ne '') { $flags = @('--context', $Context) }
@@ -69,7 +69,7 @@ $containers = foreach ($pod in $pods) {
     }
   }
 }
-foreach ($one in $containers | Sort-Object Ready, @{ Expression = 'Restarts'; Descending = $true } | Select-Object -First ${mostLogs}) {
+foreach ($one in $containers | Sort-Object Ready, @{ Expression = 'Restarts'; Descending = $true } | Select-Object -First ${maxLogs}) {
   $log = "/api/v1/namespaces/$($one.Namespace)/pods/$($one.Pod)/log?container=$($one.Name)&tailLines=2000&timestamps=true"
   [void](Ask "logs/$($one.Namespace)/$($one.Pod)/$($one.Name).txt" $log)
   if ($one.Restarts -gt 0) { [void](Ask "logs/$($one.Namespace)/$($one.Pod)/$($one.Name).previous.txt" "$log&previous=true") }

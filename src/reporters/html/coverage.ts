@@ -6,9 +6,9 @@ import { plural } from '../../text/plural.ts';
 import type { Case } from '../cases.ts';
 import type { WholeRun } from '../whole-run.ts';
 import { joinGaps, textsOf, undecidedText, waiverText } from '../wording.ts';
-import type { Anchors, SectionPlace } from './anchors.ts';
+import type { Anchors, SectionPosition } from './anchors.ts';
 import { foreign } from './finding.ts';
-import { leftOut, mostRows } from './left-out.ts';
+import { leftOut, maxRows } from './left-out.ts';
 import { commaSeparated, type Markup, markup } from './markup.ts';
 import { statusTag } from './status.ts';
 
@@ -17,7 +17,7 @@ export function coverageSection(
   run: WholeRun,
   cases: readonly Case[],
   anchors: Anchors,
-  { prefix, level }: SectionPlace,
+  { prefix, level }: SectionPosition,
 ): Markup {
   const unseen = run.reads.flatMap(({ gaps }) => gaps);
   const undecided = cases.filter(({ status, result }) => result && (status === 'blind' || isIncomplete(result)));
@@ -37,21 +37,21 @@ ${[
 
 /** Says whether the run saw everything. Undefined: it did not, and the lists below say what is missing. */
 function introductionOf({ reads, checks, end }: WholeRun): string | undefined {
-  if (end.interrupted) return 'The run was interrupted: what had not been read by then is missing.';
+  if (end.interrupted) return 'The run was interrupted, so some evidence was not read.';
   if (reads.length === 0) return 'Nothing was read.';
   const isWhole = reads.every(({ gaps }) => gaps.length === 0) && !checks.some(({ result }) => isIncomplete(result));
-  return isWhole ? 'All that was asked for was seen in full.' : undefined;
+  return isWhole ? 'All requested evidence was read completely.' : undefined;
 }
 
 /** What was not seen, with the remedies. Undefined: there are no gaps. */
 function gapList(gaps: readonly Gap[]): Markup | undefined {
   const joined = joinGaps(gaps);
   if (joined.length === 0) return undefined;
-  const items = joined.slice(0, mostRows).map(({ detail, others, remedy }) => {
+  const items = joined.slice(0, maxRows).map(({ detail, others, remedy }) => {
     const repair = remedy && markup`<p class="facts">${foreign(remedy)}</p>`;
     return markup`<li>${foreign(detail)}${others}${repair}</li>`;
   });
-  return markup`<ul class="gaps">${items}</ul>${leftOut(joined.length - mostRows, 'reason')}`;
+  return markup`<ul class="gaps">${items}</ul>${leftOut(joined.length - maxRows, 'reason')}`;
 }
 
 /** The checks that could not decide everything, with the reasons. */
@@ -76,7 +76,7 @@ const columnHeads = (names: readonly string[]): readonly Markup[] =>
   names.map(name => markup`<th scope="col">${name}</th>`);
 
 /** Reasons in one row of the table. */
-const mostReasons = 20;
+const maxReasons = 20;
 
 /** Why a check could not decide everything. `unseen` are the gaps that the section already lists. */
 function reasonsOfUndecided(result: CheckResult, unseen: readonly Gap[]): readonly string[] {
@@ -90,8 +90,8 @@ function reasonsOfUndecided(result: CheckResult, unseen: readonly Gap[]): readon
     young > 0 && `${plural(young, 'finding')} younger than the grace, or of unknown age`,
   ]);
   return textsOf([
-    ...reasons.slice(0, mostReasons),
-    reasons.length > mostReasons && `... ${plural(reasons.length - mostReasons, 'more reason')}`,
+    ...reasons.slice(0, maxReasons),
+    reasons.length > maxReasons && `... ${plural(reasons.length - maxReasons, 'more reason')}`,
     novelty,
     waiver && waiverText(waiver),
   ]);
@@ -115,7 +115,7 @@ function notSelectedTable({ start }: WholeRun): Markup | undefined {
 function evidenceTable({ reads }: WholeRun): Markup | undefined {
   if (reads.length === 0) return undefined;
   const partial = reads.filter(({ gaps }) => gaps.length > 0).length;
-  const completeness = partial === 0 ? 'each in full' : `${partial} not in full`;
+  const completeness = partial === 0 ? 'all complete' : `${partial} incomplete`;
   const rows = reads.map(({ resource, count, gaps }) => {
     const reasons = [...new Set(gaps.map(({ reason }) => reason))].join(', ');
     const isWhole = gaps.length === 0 ? 'yes' : markup`<strong>no</strong>: ${reasons}`;
@@ -128,7 +128,7 @@ function evidenceTable({ reads }: WholeRun): Markup | undefined {
   const heads = [
     markup`<th scope="col">Resource or document</th>`,
     markup`<th scope="col" class="number">Seen</th>`,
-    markup`<th scope="col">In full</th>`,
+    markup`<th scope="col">Complete</th>`,
   ];
   const summary = `All that was read: ${plural(reads.length, 'kind')} of objects and documents, ${completeness}`;
   return markup`<details><summary>${summary}</summary>

@@ -40,14 +40,14 @@ export async function credentialsOf(
 ): Promise<Credentials> {
   const { cluster, server, context } = target;
   // If this option were absent, Node would read the environment variable NODE_TLS_REJECT_UNAUTHORIZED.
-  const rejectUnauthorized = cluster.members['insecure-skip-tls-verify'] !== true;
+  const rejectUnauthorized = cluster.fields['insecure-skip-tls-verify'] !== true;
   if (!user) return { headers: {}, tls: { rejectUnauthorized } };
   try {
     const headers = impersonationHeaders(user);
     if (server.startsWith('http:')) return { headers, tls: { rejectUnauthorized } };
     const { authorization, cert, key } = await proofOf(user, target);
     if (!authorization && !(cert && key))
-      throw new Error('it has no token, no client certificate and no plugin that gives one');
+      throw new Error('no token, client certificate or credential plugin is configured');
     const [ca, servername] = [cluster.content('certificate-authority'), cluster.text('tls-server-name')];
     return {
       headers: { ...(authorization && { Authorization: authorization }), ...headers },
@@ -77,7 +77,7 @@ async function proofOf(user: Entry, target: PluginTarget): Promise<Proof> {
   if (certificate.cert && certificate.key) return certificate;
   const provider = user.child('auth-provider');
   const exec = user.child('exec') ?? provider?.child('config')?.child('exec');
-  if (!exec && provider?.members['name'] === 'oidc') return { authorization: `Bearer ${tokenOfOidc(provider)}` };
+  if (!exec && provider?.fields['name'] === 'oidc') return { authorization: `Bearer ${tokenOfOidc(provider)}` };
   if (!exec) return provider ? await askProvider(provider) : {};
   const { token: pluginToken, clientCertificateData: cert, clientKeyData: key } = await runPlugin(exec, target);
   return { authorization: pluginToken && `Bearer ${pluginToken.trim()}`, cert, key };
@@ -103,7 +103,7 @@ function tokenOfOidc(provider: Entry): string {
   const token = provider.child('config')?.text('id-token') ?? '';
   const [, payload = ''] = token.split('.');
   const { exp = 0 }: { readonly exp?: number } = JSON.parse(Buffer.from(payload, 'base64url').toString() || '{}');
-  if (exp * 1000 <= Date.now()) throw new Error('its OIDC token has expired, and kubectl has to renew it');
+  if (exp * 1000 <= Date.now()) throw new Error('the OIDC token has expired; run kubectl to renew it');
   return token;
 }
 
@@ -115,13 +115,13 @@ function impersonationHeaders(user: Entry): Credentials['headers'] {
   const [as, uid, extra] = [user.text('as'), user.text('as-uid'), user.child('as-user-extra')];
   const groups = user.texts('as-groups');
   if (as === undefined && (uid !== undefined || groups.length > 0 || extra))
-    throw new Error('it has as-uid, as-groups or as-user-extra, and no "as"');
+    throw new Error('as-uid, as-groups or as-user-extra is set without "as"');
   return {
     ...(as !== undefined && { 'Impersonate-User': as }),
     ...(uid !== undefined && { 'Impersonate-Uid': uid }),
     ...(groups.length > 0 && { 'Impersonate-Group': groups }),
     ...Object.fromEntries(
-      Object.keys(extra?.members ?? {}).map(name => [`Impersonate-Extra-${escaped(name)}`, extra?.texts(name) ?? []]),
+      Object.keys(extra?.fields ?? {}).map(name => [`Impersonate-Extra-${escaped(name)}`, extra?.texts(name) ?? []]),
     ),
   };
 }
@@ -130,25 +130,27 @@ function impersonationHeaders(user: Entry): Credentials['headers'] {
 const escaped = (name: string): string =>
   encodeURIComponent(name).replace(/[()]/g, sign => `%${sign.charCodeAt(0).toString(16)}`);
 
-/** Gets a token from an identity provider, for a user with the old member `auth-provider` in the kubeconfig. */
+/** Gets a token from an identity provider, for a user with the old field `auth-provider` in the kubeconfig. */
 async function askProvider(provider: Entry): Promise<Proof> {
   const { KubeConfig } = await import('./client-node.ts');
   const config = new KubeConfig();
   config.loadFromClusterAndUser(
     { name: 'any', server: 'https://any', skipTLSVerify: false },
-    { name: provider.name, authProvider: provider.members },
+    { name: provider.name, authProvider: provider.fields },
   );
   const options: RequestOptions = {};
   const timer = new AbortController();
   const timeout = sleep(providerTimeout, undefined, { signal: timer.signal }).then(() => {
-    throw new Error(`its identity provider did not answer within ${providerTimeout / 1000} s`);
+    throw new Error(`the identity provider timed out after ${providerTimeout / 1000} s`);
   });
   try {
     await Promise.race([config.applyToHTTPSOptions(options), timeout]);
   } catch (error) {
     // The error of the library contains the output of the command, which can be a token.
-    const path = provider.child('config')?.members['cmd-path'];
-    throw path === undefined ? error : new Error(`its plugin ${String(path)} failed; run it yourself to see why`);
+    const path = provider.child('config')?.fields['cmd-path'];
+    throw path === undefined
+      ? error
+      : new Error(`the credential plugin ${String(path)} failed; run it yourself to see why`);
   } finally {
     timer.abort();
   }

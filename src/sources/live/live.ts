@@ -52,7 +52,7 @@ export interface LiveOptions extends KubeconfigOptions, ClientOptions {
  * The API server can forget a list between two pages. The list is then read from the start, but at most this many
  * times.
  */
-const mostRestarts = 2;
+const maxRestarts = 2;
 
 /**
  * Opens a running cluster.
@@ -188,8 +188,8 @@ class LiveSource implements Source {
 
   /** The Pods of this run. Most runs need none, so the code is loaded on demand. */
   #podsOfRun(): Promise<PodsOfRun> {
-    const { probeImage: image, probeNodes: mostNodes = 4 } = this.#options;
-    const options = { image, mostNodes, signal: this.#signal, isInCluster: this.#isInCluster };
+    const { probeImage: image, probeNodes: maxNodes = 4 } = this.#options;
+    const options = { image, maxNodes, signal: this.#signal, isInCluster: this.#isInCluster };
     this.#pods ??= import('./own-pods/pods-of-run.ts').then(module => new module.PodsOfRun(this.#client, options));
     return this.#pods;
   }
@@ -275,7 +275,7 @@ class LiveSource implements Source {
         });
         return { resource, objects, at };
       } catch (error) {
-        if (error instanceof ApiFailure && error.reason === 'expired' && attempt < mostRestarts) continue;
+        if (error instanceof ApiFailure && error.reason === 'expired' && attempt < maxRestarts) continue;
         if (error instanceof UnknownField) {
           this.#onlyAsJson.add(resource.id);
           continue;
@@ -338,7 +338,7 @@ function gapOfFailedDocument(request: DocumentRequest, { reason, message, remedy
   const remedy =
     special ??
     (reason === 'forbidden' && permission
-      ? `grant the verb ${permission.verb} on ${permission.resource}${isPath(permission.resource) ? '' : ` in API group "${permission.group}"`}; kubefault rbac prints the whole role`
+      ? `grant the verb ${permission.verb} on ${permission.resource}${isPath(permission.resource) ? '' : ` in API group "${permission.group}"`}; kubefault rbac prints the complete role`
       : remedyOf(reason));
   return documentGap(request, reason, `reading ${nameOf(request)}: ${message}`, remedy);
 }
@@ -357,7 +357,7 @@ function gapOfFailedList(resource: AnyResource, namespace: string | undefined, e
 function listGap(resource: AnyResource, reason: Gap['reason'], detail: string): Gap {
   const remedy =
     reason === 'forbidden'
-      ? `grant the verb list on ${resource.plural} in API group "${groupOf(resource)}"; kubefault rbac prints the whole role`
+      ? `grant the verb list on ${resource.plural} in API group "${groupOf(resource)}"; kubefault rbac prints the complete role`
       : remedyOf(reason);
   return { of: resource.id, reason, detail, ...(remedy && { remedy }) };
 }

@@ -9,12 +9,11 @@ import { ApiFailure } from './api-failure.ts';
 import { AnswerMemory } from './read-body.ts';
 
 /** The most pages of one list. A list of a million objects has fewer pages. */
-const mostPages = 2_000;
+const maxPages = 2_000;
 
 /** An API server writes protobuf in half of the time. Some proxies only pass on JSON. */
 const protobufOrJson = 'application/vnd.kubernetes.protobuf, application/json';
 
-/** A list, and how to read the list. */
 export interface ListToRead {
   readonly resource: AnyResource;
   readonly path: string;
@@ -71,13 +70,13 @@ export async function readPages(client: ApiClient, list: ListToRead, onPage: (pa
     const page = pageIn(response.json, list.resource);
     const { metadata } = page;
     if (resourceVersion !== undefined && metadata?.resourceVersion !== resourceVersion)
-      throw new ApiFailure('expired', 'its pages are of different resourceVersions', { status: 410 });
+      throw new ApiFailure('expired', 'the pages have different resourceVersions', { status: 410 });
     resourceVersion = metadata?.resourceVersion;
     firstAt ??= response.at;
     // Each page has a token, with which the next page is asked for. The last page has none.
     const token = metadata?.continue ?? '';
     const isRepeated = usedTokens.has(token);
-    const hasNext = token !== '' && !isRepeated && usedTokens.add(token).size < mostPages;
+    const hasNext = token !== '' && !isRepeated && usedTokens.add(token).size < maxPages;
     if (hasNext) {
       [memory, otherMemory] = [otherMemory, memory];
       answer = requests.send(token, memory);
@@ -91,9 +90,9 @@ export async function readPages(client: ApiClient, list: ListToRead, onPage: (pa
     if (hasNext) continue;
     const remaining = metadata?.remainingItemCount ?? 0;
     if (isRepeated) throw new Malformed('the server gave the same continue token twice');
-    if (token) throw new ApiFailure('too-large', `it has more than ${mostPages} pages`);
+    if (token) throw new ApiFailure('too-large', `the list has more than ${maxPages} pages`);
     if (remaining > 0)
-      throw new ApiFailure('truncated', `the server has ${remaining} more, and does not say how to read them`);
+      throw new ApiFailure('truncated', `the server has ${remaining} more items, but sent no continue token`);
     memory.free();
     otherMemory.free();
     return firstAt;
@@ -114,6 +113,6 @@ function pageIn(json: unknown, resource: AnyResource): Page {
     throw new Malformed(`expected a ${kindOf(resource)}List, found ${JSON.stringify(kind) ?? 'nothing'}`);
   // The items of most pages are text that is not parsed yet. An empty list can be null.
   const isList = Array.isArray(items) || Buffer.isBuffer(items);
-  if (!isList && items !== null) throw new Malformed('the items are no list');
+  if (!isList && items !== null) throw new Malformed('items is not an array');
   return page;
 }

@@ -138,11 +138,11 @@ export class RecordedLists {
       if (files.length > 0) notes.push(`${text} ${joined(files.toSorted())}.`);
     };
     addNote('No Kubernetes object was found in', this.#filesWithoutObjects);
-    addNote('Passed over, since they are templates:', this.#templates);
-    addNote('Some letters are lost, since these files are not in UTF-8:', this.#filesNotInUtf8);
+    addNote('Skipped, because they are templates:', this.#templates);
+    addNote('Some characters are lost, because these files are not valid UTF-8:', this.#filesNotInUtf8);
     for (const [file, lines] of [...this.#otherLines].toSorted()) {
       const uniqueLines = [...new Set(lines.map(redact))];
-      notes.push(`Lines of ${file} that are no objects: ${joined(uniqueLines)}`);
+      notes.push(`Lines of ${file} that are not objects: ${joined(uniqueLines)}`);
     }
     return notes;
   }
@@ -181,7 +181,7 @@ export function documentsSink({ path, onText, onEnd }: DocumentsReceiver): Sink 
   };
 }
 
-/** Is the value an object with members, and no list? */
+/** Is the value an object with fields, and not a list? */
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
@@ -233,19 +233,18 @@ function flawIn(items: unknown, metadata: unknown, objects: readonly RawObject[]
     if (kind !== lastKind) known.clear();
     lastKind = kind;
     const key = JSON.stringify([namespace, name]);
-    if (known.has(key))
-      return `${String(kind)} ${String(name)} is there twice, as where one page came in the place of another`;
+    if (known.has(key)) return `${String(kind)} ${String(name)} appears twice, so a page may have been repeated`;
     known.add(key);
   }
   return undefined;
 }
 
 /** The most names in one message. */
-const mostNames = 10;
+const maxNames = 10;
 
 /** Joins names to `a, b and c`. Of more than ten names, nine are shown, and the others are counted: `4 more`. */
 export function joined(names: readonly string[]): string {
-  const firstNames = names.slice(0, mostNames - 1);
-  const shown = names.length > mostNames ? [...firstNames, `${names.length - firstNames.length} more`] : names;
+  const firstNames = names.slice(0, maxNames - 1);
+  const shown = names.length > maxNames ? [...firstNames, `${names.length - firstNames.length} more`] : names;
   return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
 }

@@ -31,7 +31,7 @@ async function open(t: Test, server: string, now?: () => number): Promise<Access
   return review;
 }
 
-t.test('the review asks for the exact permission, with the subresource apart', async t => {
+t.test('the review asks for the exact permission, with a separate subresource', async t => {
   const specs: unknown[] = [];
   const review = await reviewing(t, (request, response) => {
     let text = '';
@@ -77,7 +77,7 @@ t.test('an unclear answer of the server is unknown, neither allowed nor denied',
   for (const text of ['null', '[]', '"yes"', 'true']) {
     const review = await reviewing(t, (_, response) => response.writeHead(201).end(text));
     t.equal((await review.mayI(pods)).outcome, 'unknown', text);
-    t.match(await review.whoAmI(), { unknown: /names nobody/ });
+    t.match(await review.whoAmI(), { unknown: /contains no user name/ });
   }
 });
 
@@ -90,7 +90,7 @@ t.test('the reason contains the reason and the error of the server', async t => 
 t.test('a refused, missing or broken review gives the outcome unknown', async t => {
   const answers: readonly (readonly [Handler, RegExp])[] = [
     [() => 403, /refused \(403\)/],
-    [() => 404, /does not serve it \(404\)/],
+    [() => 404, /does not serve this resource \(404\)/],
     [() => 500, /answered 500/],
     [() => 429, /overloaded/],
     [(_, response) => response.writeHead(201).end('<html>'), /expected JSON/],
@@ -115,7 +115,7 @@ t.test('whoAmI returns the user and the groups that the server names', async t =
   });
   t.same(await (await answering({ username: 'jane' })).whoAmI(), { user: 'jane', groups: [] });
   for (const userInfo of [undefined, null, {}, { username: 7 }])
-    t.match(await (await answering(userInfo)).whoAmI(), { unknown: /names nobody/ });
+    t.match(await (await answering(userInfo)).whoAmI(), { unknown: /contains no user name/ });
 });
 
 t.test('the clock difference is the smallest one that fits the times', async t => {
