@@ -116,11 +116,11 @@ const commands = new Set(
 await putBetween(join(packageRoot, 'docs/inside.md'), 'commands', ['```sh', ...commands, '```'].join('\n'));
 await put(join(packageRoot, 'docs/sdk.md'), await sdkPage());
 await copyExamples(join(packageRoot, 'docs/writing-a-check.md'));
-await put(
-  join(packageRoot, 'src/config/config.schema.json'),
-  `${JSON.stringify(configSchema(checks), undefined, 2)}\n`,
-);
-await put(join(packageRoot, 'src/waivers/waivers.schema.json'), `${JSON.stringify(waiversSchema, undefined, 2)}\n`);
+/** An object without objects in it takes one line. */
+const printSchema = (schema: object): string =>
+  `${JSON.stringify(schema, undefined, 2).replace(/\{\n[^{}]*\n *\}/g, text => text.replace(/\n */g, ' '))}\n`;
+await put(join(packageRoot, 'src/config/config.schema.json'), printSchema(configSchema(checks)));
+await put(join(packageRoot, 'src/waivers/waivers.schema.json'), printSchema(waiversSchema));
 
 // What `kubefault rbac --profile all --record` prints. The other pipelines of the cluster run with the same rights.
 const all = plan(register([{ name: 'kubefault', version, sdk: 1, checks }]), { checks: [], skip: [], profile: 'all' });

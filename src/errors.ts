@@ -149,7 +149,7 @@ const errors = {
   ERR_SCENARIO: {
     exit: 2,
     text: '{place}: {reason}',
-    hint: 'see clusters/scenarios/selector-typo in kubefault for an example; CONTRIBUTING.md explains how to write a scenario',
+    hint: 'see clusters/scenarios/selector-typo in kubefault for an example; docs/scenarios.md explains how to write a scenario',
   },
   ERR_SCENARIO_UNKNOWN: {
     exit: 2,

@@ -32,7 +32,6 @@ export function applyBaseline(
   });
 }
 
-/** The ids of the findings of one check in the baseline. */
 const idsOf = (before: CheckBefore | undefined, state: 'settled' | 'unsettled'): ReadonlySet<string> =>
   new Set(before?.findings.filter(finding => finding.state === state).map(({ id }) => id));
 

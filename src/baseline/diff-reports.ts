@@ -128,7 +128,6 @@ const onlyRunBy = (report: Report, other: Report): readonly string[] => {
   return report.checks.map(({ check }) => check.id).filter(id => !others.has(id) && id !== waiverCheck);
 };
 
-/** Says why a report does not have a check. */
 const whyNotRun = ({ notSelected }: Report, check: string): string => {
   const skipped = notSelected.find(other => other.check === check);
   return skipped

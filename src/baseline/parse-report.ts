@@ -148,5 +148,4 @@ function schemaValidator(format: keyof Formats): ReturnType<Ajv2020['compile']> 
   return new Ajv2020({ allowUnionTypes: true }).compile(schema);
 }
 
-/** The error for a file that cannot be used. */
 const refused = (file: string, reason: string): Error => failure('ERR_INPUT', { file, reason });

@@ -93,7 +93,6 @@ export class PlaceIndex<P extends FindingPlace> {
     return [...keys].flatMap(key => index.get(key) ?? []);
   }
 
-  /** The findings by each of their keys. */
   #indexBy(keysOf: (place: P) => Iterable<string>): ReadonlyMap<string, readonly P[]> {
     const index = new Map<string, P[]>();
     for (const place of this.all)

@@ -70,7 +70,6 @@ const optionsOf = ({ options }: Command): readonly string[] =>
     .flatMap(({ long }) => long ?? [])
     .toSorted();
 
-/** Arguments that take ids of checks. */
 const checkArguments = new Set(['check', 'check...']);
 
 /** The subcommands, or the values of the argument at this position. */

@@ -19,7 +19,6 @@ export interface ReportFlags {
   readonly verbose?: boolean;
 }
 
-/** Adds the options that select reports. */
 export const reportOptions = (command: Command): Command =>
   command
     .addOption(

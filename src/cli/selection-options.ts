@@ -1,8 +1,7 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { type Config, defaultProfile } from '../config/config.ts';
 import { type Capability, capabilities } from '../resources/capability.ts';
-import { Namespace } from '../resources/namespace.ts';
-import type { AnyResource } from '../resources/resource.ts';
+import { type AnyResource, Namespace } from '../resources/index.ts';
 import { allowedByDefault, type Selection } from '../runner/plan.ts';
 import { parseSelector, type Scope, scopeOf } from '../runner/scope.ts';
 import { nearestHint } from '../text/nearest.ts';

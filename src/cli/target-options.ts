@@ -18,7 +18,6 @@ export interface TargetFlags extends Pick<SelectionFlags, 'allow' | 'deny'> {
   readonly prometheus?: string;
 }
 
-/** Adds the options that select a cluster. */
 export const targetOptions = (command: Command, clusters: 'one' | 'several' = 'one'): Command =>
   command
     .addOption(
@@ -58,7 +57,6 @@ function parseAddress(value: string): string {
   throw new InvalidArgumentError('Expected an http or https URL.');
 }
 
-/** Adds the options that limit requests. */
 export const requestOptions = (command: Command): Command =>
   command
     .addOption(envOption('--request-timeout <duration>', 'the time limit of one request (default: 60s)'))

@@ -21,7 +21,6 @@ export async function readInput(path: string): Promise<string> {
   }
 }
 
-/** The name of an input in error messages. */
 export const nameOfInput = (path: string): string => (path === '-' ? 'standard input' : path);
 
 /**

@@ -1,10 +1,9 @@
 import type { AnyObject } from '../evidence/table.ts';
 import { redact } from '../redaction/redact.ts';
 import { redactArguments } from '../redaction/redact-arguments.ts';
+import { type AnyResource, apiVersionOf, kindOf, type ManagedField } from '../resources/index.ts';
 import { Malformed } from '../resources/malformed.ts';
-import { type AnyResource, apiVersionOf, kindOf } from '../resources/resource.ts';
 import { formatRef, toRef } from '../resources/to-ref.ts';
-import type { ManagedField } from '../resources/wire.ts';
 import { Hidden } from './hidden-values.ts';
 import { type HiddenParts, hiddenPathsOf, hide, hideMarked, isObject, valueOf } from './hiding.ts';
 import { common, emptyMap, maps, type Redaction, redactionBelow, safeText } from './member-rules.ts';

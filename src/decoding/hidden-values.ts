@@ -22,7 +22,6 @@ export function toRecordedJson(object: unknown, keeps: ReadonlySet<string>): str
   return observeGaps({ touched: () => {}, keeps }, () => JSON.stringify(withMarks(object)));
 }
 
-/** A copy of the value with a mark for each hidden value. */
 function withMarks(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return Array.from({ length: value.length }, (_, i) => fieldWithMarks(value, i));

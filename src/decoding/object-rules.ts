@@ -1,6 +1,5 @@
-import { type AnyResource, kindOf } from '../resources/resource.ts';
+import { type AnyResource, kindOf, type Metadata } from '../resources/index.ts';
 import { formatRef, toRef } from '../resources/to-ref.ts';
-import type { Metadata } from '../resources/wire.ts';
 import { freeze, type Pool, shared, tidy } from './decode.ts';
 import { type HiddenPath, hideField, joinPath } from './hiding.ts';
 import { emptyMap, safeText } from './member-rules.ts';

@@ -87,7 +87,6 @@ export class Part {
     return true;
   }
 
-  /** The place of the items, if the value is a list. */
   get placeOfItems(): PartPlace {
     const { path, redaction, hidden } = this.place;
     return { path: `${path}[]`, redaction: this.areArguments ? 'none' : redaction, hidden: hiddenBelow(hidden, '[]') };

@@ -7,7 +7,6 @@ export interface ProtobufMembers {
   /** All members, in the order of JSON. */
   readonly all: readonly ProtobufPart[];
   readonly byNumber: readonly (ProtobufPart | 'left-out' | undefined)[];
-  /** Creates an empty object for these members. */
   readonly PlainObject: new () => { [member: string]: unknown };
 }
 

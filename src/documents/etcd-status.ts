@@ -50,10 +50,7 @@ const etcdctl = (command: readonly string[]) => ({
   }),
 });
 
-/**
- * The state of all members of an etcd cluster that answer.
- * https://etcd.io/docs/v3.6/op-guide/maintenance/
- */
+/** The state of all members of an etcd cluster that answer. https://etcd.io/docs/v3.6/op-guide/maintenance/ */
 export const EtcdStatus = defineDocument<EtcdKey, readonly EtcdMemberStatus[]>()({
   id: 'etcd status',
   ...etcdctl(['endpoint', 'status', '--cluster']),

@@ -1,6 +1,5 @@
-import type { Event } from '../resources/event.ts';
+import type { Event, Ref } from '../resources/index.ts';
 import { Malformed } from '../resources/malformed.ts';
-import type { Ref } from '../resources/resource.ts';
 import { formatRef } from '../resources/to-ref.ts';
 import { defineDocument } from './document.ts';
 import { objectIn } from './object-in.ts';

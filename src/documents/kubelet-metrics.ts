@@ -2,10 +2,7 @@ import { defineDocument } from './document.ts';
 import { kubeletRequest, type NodeKey } from './kubelet-request.ts';
 import { type MetricValue, onlyMetrics } from './metrics.ts';
 
-/**
- * The metrics of a kubelet about its own certificate.
- * https://kubernetes.io/docs/reference/instrumentation/metrics/
- */
+/** The metrics of a kubelet about its own certificate. https://kubernetes.io/docs/reference/instrumentation/metrics/ */
 export const KubeletMetrics = defineDocument<NodeKey, readonly MetricValue[]>()({
   id: 'nodes/metrics',
   ...kubeletRequest('metrics'),

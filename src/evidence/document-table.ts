@@ -123,7 +123,6 @@ function freeze(value: unknown): unknown {
   return Object.freeze(value);
 }
 
-/** The answer for a document that a recording lacks. */
 export const notRecorded = (want: DocumentRequest, remedy?: string): DocumentAnswer => ({
   gap: documentGap(want, 'not-recorded', `${nameOf(want)} was not recorded`, remedy),
   at: anytime,

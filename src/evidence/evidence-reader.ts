@@ -1,6 +1,5 @@
 import type { AnyDocument } from '../documents/document.ts';
-import type { AnyResource, Ref } from '../resources/resource.ts';
-import { kindOf } from '../resources/resource.ts';
+import { type AnyResource, kindOf, type Ref } from '../resources/index.ts';
 import type { Where } from '../resources/where.ts';
 import type { Gap } from '../results/gap.ts';
 import { type DocumentRequest, DocumentTable } from './document-table.ts';

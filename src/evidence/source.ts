@@ -1,5 +1,4 @@
-import type { Capability } from '../resources/capability.ts';
-import type { AnyResource } from '../resources/resource.ts';
+import type { AnyResource, Capability } from '../resources/index.ts';
 import type { DocumentAnswer, DocumentRequest } from './document-table.ts';
 import type { RecordedFindingTimes } from './finding-time.ts';
 import type { Collected } from './table.ts';

@@ -1,13 +1,11 @@
 import { groupBy } from '../group-by.ts';
+import type { AnyResource, Labels, Metadata, Ref } from '../resources/index.ts';
 import { matches } from '../resources/matches.ts';
-import type { AnyResource, Labels, Ref } from '../resources/resource.ts';
 import type { Where } from '../resources/where.ts';
-import type { Metadata } from '../resources/wire.ts';
 import type { Gap } from '../results/gap.ts';
 import { throwGap } from './gap-error.ts';
 import type { Interval } from './interval.ts';
 
-/** Any decoded Kubernetes object. */
 export interface AnyObject {
   readonly kind: string;
   readonly apiVersion: string;
@@ -44,7 +42,6 @@ export class Table {
   readonly at: Interval;
   /** Complete namespaces, if the resource has a gap. */
   readonly seen: ReadonlySet<string>;
-  /** The objects by their namespace, and there by their name. */
   readonly #byName = new Map<string, Map<string, AnyObject>>();
   readonly #indexes = new Map<string, Index>();
 
@@ -146,16 +143,13 @@ export class Table {
     );
   }
 
-  /** The name of the Node that an object belongs to. */
   #node = (object: AnyObject): string | undefined => this.resource.links?.(object).node;
 
-  /** The key of the object that controls an object. */
   #owner = (object: AnyObject): string | undefined => {
     const owner = this.resource.links?.(object).owner;
     return owner && refKey(owner);
   };
 
-  /** The objects of one namespace, or of all namespaces, by their value of this label. */
   #indexOfLabel(key: string, namespace: string | undefined): Index {
     const valueOf = (object: AnyObject): string | undefined => object.metadata.labels?.[key];
     if (namespace === undefined) return this.#index(`label ${key}`, valueOf);

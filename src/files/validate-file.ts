@@ -42,9 +42,7 @@ const pathOf = ({ instancePath }: ErrorObject): readonly (string | number)[] =>
     .map(part => part.replaceAll('~1', '/').replaceAll('~0', '~'))
     .map(part => (/^\d+$/.test(part) ? Number(part) : part));
 
-/**
- * Returns the position of an error, and the reason: `severity must be one of low, high, found "hgih"`.
- */
+/** Returns the position of an error, and the reason: `severity must be one of low, high, found "hgih"`. */
 function placeAndReason(
   file: PlacedFile,
   error: ErrorObject,

@@ -67,7 +67,6 @@ interface PackageJson {
   readonly main?: unknown;
 }
 
-/** Loads the plugin that a module exports. */
 async function loadEntry(entry: string): Promise<LoadedPlugin> {
   const { default: plugin } = await loadModule(entry);
   if (!isPlugin(plugin))

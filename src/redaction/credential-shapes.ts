@@ -160,10 +160,7 @@ export function redactShapes(text: string): string {
     );
 }
 
-/**
- * Is the value `user:password` in base64?
- * https://www.rfc-editor.org/rfc/rfc7617
- */
+/** Is the value `user:password` in base64? https://www.rfc-editor.org/rfc/rfc7617 */
 function isUserAndPassword(value: string): boolean {
   if (!/^[A-Za-z\d+/]+={0,2}$/.test(value)) return false;
   return /^[\x20-\x7e]*:[\x20-\x7e]*$/.test(decoded(value));

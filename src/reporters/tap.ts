@@ -7,10 +7,7 @@ import { oneLine } from './untrusted.ts';
 import { type WholeRun, wholeRuns } from './whole-run.ts';
 import { gateText } from './wording.ts';
 
-/**
- * TAP 14 with a subtest for each layer of each cluster.
- * https://testanything.org/tap-version-14-specification.html
- */
+/** TAP 14 with a subtest for each layer of each cluster. https://testanything.org/tap-version-14-specification.html */
 export const tap: Reporter = async function* (events) {
   const runs = await wholeRuns(events);
   const suites = runs.flatMap(run =>

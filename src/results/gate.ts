@@ -135,6 +135,5 @@ export function nothingExamined(
 /** Every exit code except 0. The worst comes first. */
 const worstExitFirst = [4, 130, 143, 2, 1, 3] as const;
 
-/** The exit code of several runs: the worst of their codes. */
 export const worstExit = (exits: readonly ExitCode[]): ExitCode =>
   worstExitFirst.find(exit => exits.includes(exit)) ?? 0;

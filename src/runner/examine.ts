@@ -2,15 +2,13 @@ import { setImmediate } from 'node:timers/promises';
 import { isDocument } from '../documents/document.ts';
 import type { DocumentRequest } from '../evidence/document-table.ts';
 import { groupBy } from '../group-by.ts';
-import type { Settings } from '../sdk/settings.ts';
 import type { Evidence } from './collect.ts';
 import { type Examination, notExamined } from './examination.ts';
+import type { ExamineOptions } from './examine-options.ts';
 import { Examiner, examineCheck } from './examiner.ts';
-import type { FindingTimes } from './finding-times.ts';
 import { documentsOf, enrichesOf, readsOf, subjectsOf } from './plan.ts';
 import type { Registered } from './registry.ts';
 import { runInSandbox, TimedOut } from './sandbox.ts';
-import type { Scope } from './scope.ts';
 
 /** A check with the outcome of its examination. */
 export interface ExaminedCheck {
@@ -20,18 +18,9 @@ export interface ExaminedCheck {
   readonly took: number;
 }
 
-interface ExamineChecksOptions {
+interface ExamineChecksOptions extends Omit<ExamineOptions, 'id' | 'options'> {
   readonly evidence: Evidence;
-  readonly settings: Settings;
-  readonly optionsOf: (entry: Registered) => Readonly<Record<string, unknown>>;
-  /** The longest grace that any check may have, milliseconds. */
-  readonly grace?: number | undefined;
-  readonly namespaces?: readonly string[] | undefined;
-  readonly scope?: Scope | undefined;
-  /** The time limit of one check, milliseconds. */
-  readonly timeout: number;
-  /** Undefined if the run looks only once. */
-  readonly findingTimes: FindingTimes | undefined;
+  readonly optionsOf: (entry: Registered) => ExamineOptions['options'];
   readonly signal: AbortSignal;
 }
 

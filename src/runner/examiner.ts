@@ -3,8 +3,7 @@ import { DocumentNeeded, type EvidenceReader, ExaminationReads } from '../eviden
 import { GapError } from '../evidence/gap-error.ts';
 import type { AnyObject, Table } from '../evidence/table.ts';
 import { groupBy } from '../group-by.ts';
-import type { Pod } from '../resources/pod.ts';
-import { kindOf, type Ref } from '../resources/resource.ts';
+import { kindOf, type Pod, type Ref } from '../resources/index.ts';
 import { formatRef, toRef } from '../resources/to-ref.ts';
 import type { Gap } from '../results/gap.ts';
 import type { AnyCheck } from '../sdk/check.ts';

@@ -2,9 +2,8 @@ import { causes, type PlacedFinding } from '../causes/causes.ts';
 import { type ClusterObjects, placeOf } from '../causes/place.ts';
 import type { AnyObject, Table } from '../evidence/table.ts';
 import { groupBy } from '../group-by.ts';
+import { kindOf, type Pod, type Ref } from '../resources/index.ts';
 import { matches } from '../resources/matches.ts';
-import type { Pod } from '../resources/pod.ts';
-import { kindOf, type Ref } from '../resources/resource.ts';
 import { formatRef, toRef } from '../resources/to-ref.ts';
 import type { Cause } from '../results/cause.ts';
 import { urgencyOf } from '../results/gate.ts';
@@ -52,7 +51,6 @@ export function explain(run: ExplainOptions): readonly Cause[] {
   });
 }
 
-/** The findings of one check, each with its object and the relations of this object. */
 function placedFindings(
   { entry, examination }: ExaminedCheck,
   objects: ClusterObjects,

@@ -27,12 +27,10 @@ export class FindingTimes {
     return this.#looks.get(check) ?? 1;
   }
 
-  /** Begins another look of these checks. */
   beginLook(checks: readonly string[]): void {
     for (const check of checks) this.#looks.set(check, this.looksOf(check) + 1);
   }
 
-  /** Notes that a check reports this finding, and returns the times of the finding. */
   note(check: string, found: ObjectFinding, now: Interval): FindingTime {
     const { id } = findingId(check, found);
     const known = this.#seen.get(id);
@@ -47,7 +45,6 @@ export class FindingTimes {
     return time;
   }
 
-  /** The times as a recording keeps them. */
   recorded(): RecordedFindingTimes {
     const entries = [...this.#seen].toSorted(([a], [b]) => (a < b ? -1 : 1));
     return {

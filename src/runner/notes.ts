@@ -1,6 +1,5 @@
 import { baselineNotes } from '../baseline/baseline-notes.ts';
-import { ProbePlaces } from '../documents/network-probes.ts';
-import { PodLogSample } from '../documents/pod-log.ts';
+import { PodLogSample, ProbePlaces } from '../documents/index.ts';
 import type { CheckResult } from '../results/result.ts';
 import { plural } from '../text/plural.ts';
 import type { Evidence } from './collect.ts';

@@ -1,8 +1,7 @@
 import { GapError } from '../evidence/gap-error.ts';
 import type { Table } from '../evidence/table.ts';
 import { groupBy } from '../group-by.ts';
-import { Namespace } from '../resources/namespace.ts';
-import { Node } from '../resources/node.ts';
+import { Namespace, Node } from '../resources/index.ts';
 import { layerOf } from '../results/layer.ts';
 import type { CheckResult } from '../results/result.ts';
 import { isReady } from '../sdk/pods.ts';

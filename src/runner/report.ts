@@ -17,7 +17,6 @@ const maxUndecided = 10;
 /** The most objects that a finding names. The finding also has their exact count. */
 const maxInstances = 10;
 
-/** The result of one check, as reports show it. */
 export function resultOf(
   { id, check }: Pick<Registered, 'id' | 'check'>,
   examination: Examination,

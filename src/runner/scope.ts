@@ -1,6 +1,5 @@
+import type { LabelSelector, Metadata } from '../resources/index.ts';
 import { matches } from '../resources/matches.ts';
-import type { LabelSelector } from '../resources/resource.ts';
-import type { Metadata } from '../resources/wire.ts';
 
 /** Limits which objects a run examines. The evidence about these objects is still read from the whole cluster. */
 export interface Scope {

@@ -1,6 +1,5 @@
 import type { ReadStep } from '../evidence/evidence-reader.ts';
-import type { Ref } from '../resources/resource.ts';
-import { kindOf } from '../resources/resource.ts';
+import { kindOf, type Ref } from '../resources/index.ts';
 import { formatRef, toRef } from '../resources/to-ref.ts';
 import type { Gap } from '../results/gap.ts';
 import type { Evidence } from './collect.ts';

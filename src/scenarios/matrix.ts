@@ -86,7 +86,6 @@ export function matrixOf(
 const total = (counts: readonly Counted[], field: keyof Counted): number =>
   counts.reduce((sum, count) => sum + count[field], 0);
 
-/** Prints a matrix as a Markdown table. */
 export function printMatrix({ kubernetes, checks }: Matrix): string {
   const cell = (row: MatrixRow, version: string): string => {
     const proven = row.proven[version];

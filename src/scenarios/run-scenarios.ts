@@ -11,7 +11,6 @@ import { runChecks } from './run-checks.ts';
 import { runScenario, type ScenarioOptions, type ScenarioResult } from './run-scenario.ts';
 import { shareRuns, staysInNamespace } from './shared-clusters.ts';
 
-/** The result of a scenario on one cluster. */
 export interface FinishedScenario extends ScenarioResult {
   /** The version of the API server, such as `v1.34.3`. */
   readonly kubernetes: string;
@@ -33,7 +32,6 @@ export interface ScenariosOptions extends ScenarioOptions {
   readonly existing?: Cluster | undefined;
 }
 
-/** One run of a scenario. */
 interface ScenarioJob {
   readonly found: FoundScenario;
   readonly image: string | undefined;
@@ -49,7 +47,8 @@ export async function* runScenarios(
   options: ScenariosOptions,
 ): AsyncGenerator<FinishedScenario> {
   const { images, jobs, together, repeat, existing } = options;
-  const sorted = scenarios.toSorted(byDefinition);
+  // Scenarios that need the same kind of cluster follow each other.
+  const sorted = scenarios.toSorted((a, b) => definitionOf(a).localeCompare(definitionOf(b)));
   const queue: ScenarioJob[] = images.flatMap(image =>
     Array.from({ length: repeat }, () => sorted)
       .flat()
@@ -164,12 +163,6 @@ export async function* runScenarios(
     finished.push(result);
     wake();
   }
-}
-
-/** Compares scenarios for `toSorted`. Scenarios that need the same kind of cluster follow each other. */
-function byDefinition(a: FoundScenario, b: FoundScenario): number {
-  const [first, second] = [definitionOf(a), definitionOf(b)];
-  return first < second ? -1 : first > second ? 1 : 0;
 }
 
 /** The name of the kind configuration that a scenario needs. */

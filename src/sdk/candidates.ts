@@ -1,5 +1,4 @@
-import type { Node } from '../resources/node.ts';
-import type { Pod } from '../resources/pod.ts';
+import type { Node, Pod } from '../resources/index.ts';
 import type { Taint } from '../resources/taints.ts';
 import { isExtendedResource, nodeRoom, podRequests, type Room, type Shortage, shortages } from './capacity.ts';
 import { condition } from './pods.ts';

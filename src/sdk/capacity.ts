@@ -1,7 +1,5 @@
 import type { V1ResourceRequirements } from '@kubernetes/client-node';
-import { Node } from '../resources/node.ts';
-import { Pod } from '../resources/pod.ts';
-import type { Wire } from '../resources/wire.ts';
+import { Node, Pod, type Wire } from '../resources/index.ts';
 import { type Container, type ContainerStatus, condition, isFinished } from './pods.ts';
 import { type Amounts, amountsOf, formatAmount, greatestAmounts, minus, roundedUpAmounts, sum } from './quantities.ts';
 import type { Reader } from './reader.ts';

@@ -1,6 +1,5 @@
 import { groupBy } from '../group-by.ts';
-import { Lease } from '../resources/lease.ts';
-import { Pod } from '../resources/pod.ts';
+import { Lease, Pod } from '../resources/index.ts';
 import type { Option } from './check.ts';
 import type { Container } from './pods.ts';
 import type { Reader } from './reader.ts';

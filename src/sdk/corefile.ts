@@ -11,10 +11,7 @@ export interface CorefilePlugin {
 /** Matches a word with or without quotes. A word that begins with `#` begins a comment. */
 const word = /"((?:[^"\\]|\\.)*)"|([^\s"]+)/g;
 
-/**
- * Reads the plugins of a Corefile. Plugins of imported files are left out.
- * https://coredns.io/manual/configuration/
- */
+/** Reads the plugins of a Corefile. Plugins of imported files are left out. https://coredns.io/manual/configuration/ */
 export function pluginsIn(corefile: string): readonly CorefilePlugin[] {
   const plugins: (CorefilePlugin & { readonly options: (readonly string[])[] })[] = [];
   let zones: readonly string[] = [];

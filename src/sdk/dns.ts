@@ -1,6 +1,5 @@
+import { Pod, Service } from '../resources/index.ts';
 import { matches } from '../resources/matches.ts';
-import { Pod } from '../resources/pod.ts';
-import { Service } from '../resources/service.ts';
 import { isLive, isReady } from './pods.ts';
 import type { Reader } from './reader.ts';
 import { defaultSettings, type Settings } from './settings.ts';

@@ -1,6 +1,5 @@
 import type { EtcdKey } from '../documents/etcd-status.ts';
-import { ConfigMap } from '../resources/config-map.ts';
-import { Pod } from '../resources/pod.ts';
+import { ConfigMap, Pod } from '../resources/index.ts';
 import { componentOf, flagsOf } from './control-plane.ts';
 import { isIpAddress, member, parseYaml } from './parsing.ts';
 import { isLive, isReady } from './pods.ts';

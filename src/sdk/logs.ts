@@ -1,6 +1,5 @@
 import { type LogLine, PodLog, type PodLogKey, PodLogSample } from '../documents/pod-log.ts';
-import { ownerOf } from '../resources/owner-of.ts';
-import { Pod } from '../resources/pod.ts';
+import { ownerOf, Pod } from '../resources/index.ts';
 import { formatRef, toRef } from '../resources/to-ref.ts';
 import { prefetch } from './define-check.ts';
 import { type ContainerStatus, containerStatuses, isLive, isReady } from './pods.ts';

@@ -1,10 +1,6 @@
 import type { V1NetworkPolicyPeer, V1NetworkPolicyPort } from '@kubernetes/client-node';
+import { type LabelSelector, Namespace, type NetworkPolicy, type Pod, type Wire } from '../resources/index.ts';
 import { matches } from '../resources/matches.ts';
-import { Namespace } from '../resources/namespace.ts';
-import type { NetworkPolicy } from '../resources/network-policy.ts';
-import type { Pod } from '../resources/pod.ts';
-import type { LabelSelector } from '../resources/resource.ts';
-import type { Wire } from '../resources/wire.ts';
 import { isInCidr } from './parsing.ts';
 import type { Reader } from './reader.ts';
 

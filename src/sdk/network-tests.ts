@@ -1,11 +1,5 @@
-import type { ProbePlace } from '../documents/network-probes.ts';
-import { ProbePlaces } from '../documents/network-probes.ts';
-import type { EndpointSlice } from '../resources/endpoint-slice.ts';
-import { NetworkPolicy } from '../resources/network-policy.ts';
-import type { Node } from '../resources/node.ts';
-import type { Pod } from '../resources/pod.ts';
-import type { Ref } from '../resources/resource.ts';
-import { Service } from '../resources/service.ts';
+import { type ProbePlace, ProbePlaces } from '../documents/index.ts';
+import { type EndpointSlice, NetworkPolicy, type Node, type Pod, type Ref, Service } from '../resources/index.ts';
 import { allowRules, isUnderPolicy } from './network-policies.ts';
 import type { Reader } from './reader.ts';
 import { readyEndpoints, selectedPods, servesPort, slicesOf } from './services.ts';

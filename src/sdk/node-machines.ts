@@ -1,5 +1,4 @@
-import type { NodeMachineKey } from '../documents/node-machine.ts';
-import { NodeSettings } from '../documents/node-settings.ts';
+import { type NodeMachineKey, NodeSettings } from '../documents/index.ts';
 import { Node } from '../resources/node.ts';
 import { isControlPlaneNode, isVirtualNode } from './nodes.ts';
 import type { Reader } from './reader.ts';

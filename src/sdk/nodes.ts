@@ -1,7 +1,5 @@
 import { EventsOf } from '../documents/events-of.ts';
-import { ConfigMap } from '../resources/config-map.ts';
-import { Node } from '../resources/node.ts';
-import { Pod } from '../resources/pod.ts';
+import { ConfigMap, Node, Pod } from '../resources/index.ts';
 import { toRef } from '../resources/to-ref.ts';
 import { plural } from '../text/plural.ts';
 import { distributionOf } from './distributions.ts';

@@ -1,7 +1,5 @@
 import type { V1Probe } from '@kubernetes/client-node';
-import type { Event } from '../resources/event.ts';
-import type { Pod } from '../resources/pod.ts';
-import type { Wire } from '../resources/wire.ts';
+import type { Event, Pod, Wire } from '../resources/index.ts';
 import { plural } from '../text/plural.ts';
 import { type Container, type ContainerStatus, containerStatuses, podEvents } from './pods.ts';
 import type { Reader } from './reader.ts';

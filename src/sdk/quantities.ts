@@ -5,10 +5,7 @@ import { perPart } from './text.ts';
 /** One unit, such as one CPU or one byte. */
 const oneUnit = 1_000_000_000n;
 const thousandth = 1_000_000n;
-/**
- * The largest quantity.
- * https://pkg.go.dev/k8s.io/apimachinery/pkg/api/resource#Quantity
- */
+/** The largest quantity. https://pkg.go.dev/k8s.io/apimachinery/pkg/api/resource#Quantity */
 const largest = (2n ** 63n - 1n) * oneUnit;
 /** Each suffix is a thousand times the suffix before it. */
 const decimalSuffixes = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'];

@@ -1,6 +1,4 @@
-import type { ClusterRoleBinding } from '../resources/cluster-role-binding.ts';
-import type { Role } from '../resources/role.ts';
-import type { RoleBinding } from '../resources/role-binding.ts';
+import type { ClusterRoleBinding, Role, RoleBinding } from '../resources/index.ts';
 
 /** A request to the API server, such as the verb `create` on the resource `pods/binding`. */
 export interface ApiRequest {

@@ -1,6 +1,5 @@
 import type { V1PodSpec } from '@kubernetes/client-node';
-import type { ConfigMap } from '../resources/config-map.ts';
-import type { Wire } from '../resources/wire.ts';
+import type { ConfigMap, Wire } from '../resources/index.ts';
 import { perTemplate, type TemplateContainer, type TemplateSpec, templateOf, tokenVolumeOf } from './pod-templates.ts';
 import type { Container } from './pods.ts';
 import { perPart } from './text.ts';

@@ -1,9 +1,6 @@
 import type { V1NodeSelector, V1NodeSelectorRequirement, V1NodeSelectorTerm } from '@kubernetes/client-node';
-import { Node } from '../resources/node.ts';
-import type { Pod } from '../resources/pod.ts';
+import { type DaemonSet, Node, type Pod, type Wire } from '../resources/index.ts';
 import { type Taint, type Toleration, tolerates } from '../resources/taints.ts';
-import type { Wire } from '../resources/wire.ts';
-import type { DaemonSet } from '../resources/workloads.ts';
 import { condition, isLive } from './pods.ts';
 import type { Reader } from './reader.ts';
 import { lastWritten, later } from './time.ts';

@@ -1,11 +1,7 @@
 import type { V1ContainerPort, V1Endpoint, V1ServicePort } from '@kubernetes/client-node';
-import { EndpointSlice } from '../resources/endpoint-slice.ts';
+import { EndpointSlice, Pod, type Ref, Service, type Wire } from '../resources/index.ts';
 import { matches } from '../resources/matches.ts';
-import { Pod } from '../resources/pod.ts';
-import type { Ref } from '../resources/resource.ts';
-import { Service } from '../resources/service.ts';
 import { toRef } from '../resources/to-ref.ts';
-import type { Wire } from '../resources/wire.ts';
 import { type Container, condition, isLive } from './pods.ts';
 import type { Reader } from './reader.ts';
 import { addressesInEnvironment } from './references.ts';

@@ -1,8 +1,4 @@
-import type { CSINode } from '../resources/csi-node.ts';
-import { PersistentVolume } from '../resources/persistent-volume.ts';
-import { PersistentVolumeClaim } from '../resources/persistent-volume-claim.ts';
-import { Pod } from '../resources/pod.ts';
-import type { StorageClass } from '../resources/storage-class.ts';
+import { type CSINode, PersistentVolume, PersistentVolumeClaim, Pod, type StorageClass } from '../resources/index.ts';
 import { isLive } from './pods.ts';
 import type { Reader } from './reader.ts';
 

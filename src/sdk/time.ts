@@ -1,5 +1,4 @@
-import type { Event } from '../resources/event.ts';
-import type { Metadata } from '../resources/wire.ts';
+import type { Event, Metadata } from '../resources/index.ts';
 import { excerpt } from './text.ts';
 
 /** The latest of some RFC 3339 timestamps. Undefined: the list is empty. */

@@ -1,5 +1,4 @@
-import { Cluster } from '../resources/cluster.ts';
-import { Pod } from '../resources/pod.ts';
+import { Cluster, Pod } from '../resources/index.ts';
 import { isLive } from './pods.ts';
 import type { Reader } from './reader.ts';
 

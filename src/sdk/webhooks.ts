@@ -1,8 +1,4 @@
-import type { EndpointSlice } from '../resources/endpoint-slice.ts';
-import type { Pod } from '../resources/pod.ts';
-import type { Ref } from '../resources/resource.ts';
-import { Service } from '../resources/service.ts';
-import type { Wire } from '../resources/wire.ts';
+import { type EndpointSlice, type Pod, type Ref, Service, type Wire } from '../resources/index.ts';
 import { flagsOf, staticComponents } from './control-plane.ts';
 import { condition, withNodes } from './pods.ts';
 import type { Reader } from './reader.ts';

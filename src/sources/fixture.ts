@@ -3,8 +3,7 @@ import { toDocumentAnswer } from '../decoding/to-document-answer.ts';
 import { type DocumentAnswer, type DocumentRequest, notRecorded } from '../evidence/document-table.ts';
 import type { Source } from '../evidence/source.ts';
 import type { AnyObject, Collected } from '../evidence/table.ts';
-import { Cluster } from '../resources/cluster.ts';
-import type { AnyResource } from '../resources/resource.ts';
+import { type AnyResource, Cluster } from '../resources/index.ts';
 import { isOf, type RawObject } from './raw-object.ts';
 
 /** The present time in every fixture. */

@@ -1,5 +1,4 @@
-import { Cluster } from '../resources/cluster.ts';
-import { type AnyResource, apiVersionOf, kindOf } from '../resources/resource.ts';
+import { type AnyResource, apiVersionOf, Cluster, kindOf } from '../resources/index.ts';
 
 /** An object before decoding. Its fields can have any type. */
 export interface RawObject {

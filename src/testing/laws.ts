@@ -115,7 +115,6 @@ class TestedCheck {
     return judge(this.check, this.objectsOf(fixture), conditionsOf(this.contract, fixture), tampering);
   }
 
-  /** Every value that the check reads in a fixture. */
   valuesRead(fixture: string): ReturnType<typeof pathsRead> {
     return pathsRead(this.check, this.objectsOf(fixture), conditionsOf(this.contract, fixture));
   }

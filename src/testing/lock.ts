@@ -23,7 +23,6 @@ export interface Lock {
   >;
 }
 
-/** Runs a check on each fixture, and returns the verdicts as a lock. */
 export function lockOf({ check, contract }: Proven, fixtures: Fixtures): Lock {
   const verdicts = [...fixtures].map(([name, objects]) => {
     const conditions = conditionsOf(contract, name);

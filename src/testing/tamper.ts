@@ -13,7 +13,6 @@ import { type Path, spy } from './spy.ts';
 /** Fields that identify an object. The laws never mask or remove these fields, because objects are found by them. */
 const identity = new Set(['kind', 'apiVersion', 'metadata', 'metadata.name', 'metadata.namespace']);
 
-/** The namespaces in which a fixture has objects. */
 export const namespacesOf = (objects: readonly RawObject[]): readonly string[] => [
   ...new Set(objects.flatMap(({ metadata }) => (typeof metadata?.namespace === 'string' ? metadata.namespace : []))),
 ];

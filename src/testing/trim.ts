@@ -57,7 +57,6 @@ function fewest<T>(items: readonly T[], isEnough: (some: readonly T[]) => boolea
   return rest;
 }
 
-/** Fields of metadata that a fixture rarely needs. */
 const rarelyNeeded = ['managedFields', 'uid', 'resourceVersion', 'generation', 'generateName', 'selfLink'];
 
 /**

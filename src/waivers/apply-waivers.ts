@@ -24,7 +24,6 @@ export function applyWaivers(
   return { results: waived, own: all.length > 0 ? checkWaivers(all, results, options) : undefined };
 }
 
-/** Applies these waivers to the result of one check. */
 function waive(result: CheckResult, waivers: readonly RunWaiver[], { failOn, onlyNew }: WaiverOptions): CheckResult {
   const findings = result.findings.map(finding => {
     const [first] = useWaivers(waivers, waiver => waiver.coversFinding(finding));

@@ -2,7 +2,6 @@ import { notBlank } from '../files/validate-file.ts';
 
 type JsonSchema = { readonly [keyword: string]: unknown };
 
-/** The schema of a text that must not be blank. */
 const text = (description: string): JsonSchema => ({ type: 'string', pattern: notBlank, description });
 
 /** The schema of the field `waivers`, in a file of waivers and in the configuration. */

@@ -81,7 +81,7 @@ function nextSteps(dir: string, id: string): string[] {
     `  1. ${join(target, 'fixtures')}: objects with the fault, and similar healthy objects`,
     `  2. ${join(target, 'contract.ts')}: the expected result for each fixture`,
     `  3. ${join(target, 'check.ts')}: edit until this command passes: kubefault verify ${dir} ${id}`,
-    ...(isBuiltin ? ['  4. npm run generate, then the tests that CONTRIBUTING.md names'] : []),
+    ...(isBuiltin ? ['  4. npm run generate, then npm test'] : []),
   ];
 }
 

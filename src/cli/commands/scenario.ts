@@ -115,7 +115,7 @@ async function runSelected(names: readonly string[], flags: Flags): Promise<Exit
     const kind = openKind({ signal, quiet: true });
     const ran = await withKindErrors(async () => {
       await deleteAbandonedClusters(kind);
-      return await runAndPrint(selected, bundle, kind, { all, flags, signal, writeMatrix });
+      return await runAndPrint(selected, bundle, kind, all, flags, signal, writeMatrix);
     });
     const failed = ran.filter(result => result.failed).length;
     process.stdout.write(`${ran.length - failed} passed, ${failed} failed\n`);
@@ -133,17 +133,10 @@ async function runAndPrint(
   scenarios: readonly FoundScenario[],
   { registered, pending }: Bundle,
   kind: Kind,
-  {
-    all,
-    flags,
-    signal,
-    writeMatrix,
-  }: {
-    readonly all: readonly FoundScenario[];
-    readonly flags: Flags;
-    readonly signal: AbortSignal;
-    readonly writeMatrix: (ran: readonly FinishedScenario[]) => Promise<void>;
-  },
+  all: readonly FoundScenario[],
+  flags: Flags,
+  signal: AbortSignal,
+  writeMatrix: (ran: readonly FinishedScenario[]) => Promise<void>,
 ): Promise<readonly FinishedScenario[]> {
   const existing = flags.kindCluster === undefined ? undefined : await existingCluster(kind, flags.kindCluster);
   const ran: FinishedScenario[] = [];

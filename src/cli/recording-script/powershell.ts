@@ -1,7 +1,6 @@
 import { journalMarks, journalName } from '../../sources/recording/script-recording-format.ts';
 import { maxLogs, type Request } from './requests.ts';
 
-/** Writes a text as a string of PowerShell. */
 const quoted = (text: string): string => `'${text.replaceAll("'", "''")}'`;
 
 /** Calls the function `Ask` of the script. The function returns whether the API server answered. */

@@ -1,6 +1,4 @@
-import { Cluster } from '../../resources/cluster.ts';
-import { Event } from '../../resources/event.ts';
-import { Namespace } from '../../resources/namespace.ts';
+import { Cluster, Event, Namespace } from '../../resources/index.ts';
 import type { Plan } from '../../runner/plan.ts';
 import { listPath } from '../../sources/live/list-path.ts';
 import { healthFile, listFile, versionFile } from '../../sources/recording/script-recording-format.ts';

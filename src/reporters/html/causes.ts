@@ -40,7 +40,6 @@ export interface CausesSection {
   readonly guides: ReadonlyMap<string, string>;
 }
 
-/** The section with all findings, each below its cause. */
 export function causesSection(run: WholeRun, anchors: Anchors, { prefix, level }: SectionPosition): CausesSection {
   const trees = causeTrees(run);
   const shown = trees.slice(0, maxRows);
@@ -98,7 +97,6 @@ interface ArticleOptions {
   readonly id: string;
   /** The highest number of effects that the article shows. */
   readonly maxEffects: number;
-  /** The level of the heading. */
   readonly level: number;
   readonly guide: Markup;
 }

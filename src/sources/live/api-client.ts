@@ -36,7 +36,6 @@ export interface JsonResponse {
   readonly at: Interval;
 }
 
-/** Details of a request for an answer that is parsed. */
 type JsonDetails = Pick<RequestDetails, 'accept' | 'memory' | 'signal'>;
 
 interface RequestDetails {

@@ -79,7 +79,6 @@ export function statusFailure(
   }
 }
 
-/** Returns the failure for an error of the connection, such as ECONNREFUSED. */
 export function connectionFailure(error: unknown): ApiFailure {
   const code = (error as { code?: string }).code ?? '';
   const reason = redact(reasonOf(error) || code);

@@ -12,7 +12,6 @@ export class CircuitBreaker {
   /** By name of the Node: requests up to this number are stopped. */
   readonly #stoppedByNode = new Map<string, number>();
 
-  /** Gives a new request its number. */
   nextRequest(): number {
     return ++this.#lastRequest;
   }

@@ -4,9 +4,8 @@ import { ListReader } from '../../decoding/list-reader.ts';
 import { UnknownField } from '../../decoding/protobuf-decoder.ts';
 import { messageOf } from '../../decoding/protobuf-schema.ts';
 import { toDocumentAnswer } from '../../decoding/to-document-answer.ts';
-import { ApiServerCertificate } from '../../documents/api-server-certificate.ts';
-import { ApiServerMetrics } from '../../documents/api-server-metrics.ts';
 import type { NodeCommand } from '../../documents/document.ts';
+import { ApiServerCertificate, ApiServerMetrics } from '../../documents/index.ts';
 import { isPath, ownNamespaces } from '../../documents/permission.ts';
 import {
   type DocumentAnswer,
@@ -19,10 +18,8 @@ import { anytime, intervalOver, timeless } from '../../evidence/interval.ts';
 import type { CollectRequest, Source } from '../../evidence/source.ts';
 import type { AnyObject, Collected } from '../../evidence/table.ts';
 import { APIService, isApiAbsent } from '../../resources/api-service.ts';
-import { Cluster } from '../../resources/cluster.ts';
+import { Cluster, Node, Pod } from '../../resources/index.ts';
 import { Malformed } from '../../resources/malformed.ts';
-import { Node } from '../../resources/node.ts';
-import { Pod } from '../../resources/pod.ts';
 import { type AnyResource, apiVersionOf, groupOf } from '../../resources/resource.ts';
 import type { Gap } from '../../results/gap.ts';
 import type { ApiClient, ClientOptions } from './api-client.ts';

@@ -23,7 +23,6 @@ export interface ListToRead {
   readonly pageSize: number;
 }
 
-/** Sends the requests for the pages of one list. */
 class PageRequests {
   readonly #client: ApiClient;
   readonly #list: ListToRead;

@@ -56,7 +56,6 @@ export async function runOnNode(
   }
 }
 
-/** Converts the output of a script to the content of the document. */
 export function answerOfScript(
   request: DocumentRequest,
   { answer }: Pick<NodeCommand, 'answer'>,

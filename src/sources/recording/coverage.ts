@@ -1,7 +1,6 @@
 import { basename } from 'node:path';
 import { builtinResources } from '../../resources/builtin-resources.ts';
-import { Lease } from '../../resources/lease.ts';
-import { Node } from '../../resources/node.ts';
+import { Lease, Node } from '../../resources/index.ts';
 import { type AnyResource, apiVersionOf, groupOf, kindOf } from '../../resources/resource.ts';
 import type { Gap } from '../../results/gap.ts';
 import { nameOfList } from '../live/list-path.ts';
@@ -143,7 +142,6 @@ function answersFor(
     .map(({ objects }) => objects.filter(object => isOf(resource, object)));
 }
 
-/** Returns the namespaces that have a complete list of their own. */
 function completeNamespacesIn(
   answers: readonly (readonly RawObject[])[],
   missing: readonly MissingObjects[],

@@ -25,7 +25,6 @@ import {
 } from './kubefault-recording.ts';
 import { findRoot, openRecordingFiles, type RecordingFiles, textSink } from './recording-files.ts';
 
-/** A recording that kubefault made itself. */
 export interface KubefaultRecording extends Source {
   readonly manifest: Manifest;
 }

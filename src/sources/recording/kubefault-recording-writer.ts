@@ -17,7 +17,6 @@ import {
   toRecordedInterval,
 } from './kubefault-recording.ts';
 
-/** The evidence of a run, for a recording. */
 export interface EvidenceToRecord {
   /** The version of kubefault. */
   readonly version: string;
@@ -126,7 +125,6 @@ function* partsOf<T>(items: readonly T[], lineOf: (item: T) => string): Generato
   if (size > 0) yield nextFile(Buffer.concat(lines));
 }
 
-/** Writes the answer for one document as a line of JSON. */
 function documentLine({ want, answered }: Read, keeps: ReadonlySet<string>): string {
   const { document, key } = want;
   return toRecordedJson({ document: document.id, name: document.name(key), ...answered.answer }, keeps);

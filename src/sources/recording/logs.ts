@@ -1,6 +1,5 @@
 import type { Sink } from '../archive/tar.ts';
 
-/** The log of one container in a recording. */
 export interface RecordedLog {
   /** 400: `text` is the error of the kubelet, for example that the container is waiting to start. */
   readonly status: 200 | 400;

@@ -1,5 +1,4 @@
-import { Namespace } from '../../resources/namespace.ts';
-import { Node } from '../../resources/node.ts';
+import { Namespace, Node } from '../../resources/index.ts';
 import { isOf } from '../raw-object.ts';
 import { describeGap, initialNamespaces } from './coverage.ts';
 import { ContainerLogFile } from './logs.ts';

@@ -1,9 +1,8 @@
 import { basename } from 'node:path';
 import { decode } from '../../decoding/decode.ts';
 import { toDocumentAnswer } from '../../decoding/to-document-answer.ts';
-import { EventsOf } from '../../documents/events-of.ts';
 import { hidden } from '../../documents/hidden.ts';
-import { PodLog, type PodLogKey, PodLogSample } from '../../documents/pod-log.ts';
+import { EventsOf, PodLog, type PodLogKey, PodLogSample } from '../../documents/index.ts';
 import {
   type DocumentAnswer,
   type DocumentRequest,
@@ -16,10 +15,8 @@ import type { Interval } from '../../evidence/interval.ts';
 import type { CollectRequest, Source } from '../../evidence/source.ts';
 import type { AnyObject, Collected } from '../../evidence/table.ts';
 import { APIService, isApiAbsent } from '../../resources/api-service.ts';
-import { Cluster } from '../../resources/cluster.ts';
-import { Event } from '../../resources/event.ts';
+import { type AnyResource, Cluster, Event, type Ref } from '../../resources/index.ts';
 import { Malformed } from '../../resources/malformed.ts';
-import type { AnyResource, Ref } from '../../resources/resource.ts';
 import { formatRef, toRef } from '../../resources/to-ref.ts';
 import type { Gap } from '../../results/gap.ts';
 import { isOf, type RawObject } from '../raw-object.ts';

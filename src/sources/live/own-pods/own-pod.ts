@@ -1,8 +1,7 @@
 import { networkInterfaces } from 'node:os';
 import type { ProbePlaces } from '../../../documents/network-probes.ts';
 import type { ProbeTask } from '../../../documents/probe-task.ts';
-import type { Node } from '../../../resources/node.ts';
-import type { Pod } from '../../../resources/pod.ts';
+import type { Node, Pod } from '../../../resources/index.ts';
 import { ApiFailure } from '../api-failure.ts';
 import { answer } from './prober.ts';
 

@@ -3,8 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { namespaceManifest } from '../../../access/own-namespaces.ts';
 import { type OwnNamespace, ownNamespaces } from '../../../documents/permission.ts';
-import type { Node } from '../../../resources/node.ts';
-import type { Pod } from '../../../resources/pod.ts';
+import type { Node, Pod } from '../../../resources/index.ts';
 import type { RawObject } from '../../raw-object.ts';
 import type { ApiClient } from '../api-client.ts';
 import { ApiFailure, abortFailure } from '../api-failure.ts';
@@ -132,7 +131,6 @@ export class OwnPods {
     await this.#deleteNamespace(signal).catch(() => {});
   }
 
-  /** The path of the namespace in one version of the API. */
   #path(apiVersion = 'v1'): string {
     return `/${apiVersion.includes('/') ? 'apis' : 'api'}/${apiVersion}/namespaces/${this.#namespace}`;
   }

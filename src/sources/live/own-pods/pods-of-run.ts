@@ -1,7 +1,6 @@
 import type { NodeCommand } from '../../../documents/document.ts';
 import type { ProbeTask } from '../../../documents/probe-task.ts';
-import type { Node } from '../../../resources/node.ts';
-import type { Pod } from '../../../resources/pod.ts';
+import type { Node, Pod } from '../../../resources/index.ts';
 import type { ApiClient } from '../api-client.ts';
 import { MachinePods } from './machine-pods.ts';
 import { testFromOwnPod } from './own-pod.ts';
