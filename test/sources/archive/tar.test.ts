@@ -101,7 +101,7 @@ t.test('links are skipped, no path is followed, and a repeated name is refused',
   t.same(Object.keys(await read(path)), ['../outside', '/etc/absolute']);
   t.equal(readFileSync(join(directory, 'outside'), 'utf8'), 'old');
   writeFileSync(path, Buffer.concat([entry('File', 'a', undefined, '1'), entry('File', './a', undefined, '2'), end]));
-  await t.rejects(read(path), { message: /it holds "a" twice/ });
+  await t.rejects(read(path), { message: /the archive contains "a" twice/ });
 });
 
 t.test('errors of the caller are thrown, and `false` stops reading', async t => {
