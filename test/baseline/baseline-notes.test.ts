@@ -26,7 +26,9 @@ t.test('a baseline of another cluster gives a note, and no error', async t => {
 });
 
 t.test('changed, added and removed checks are named', async t => {
-  t.match(notes({}, { checks: [{ id: 'service/a', version: 2 }] }), [/changed since the baseline.*service\/a from version 1 to 2/]);
+  t.match(notes({}, { checks: [{ id: 'service/a', version: 2 }] }), [
+    /changed since the baseline.*service\/a from version 1 to 2/,
+  ]);
   const others = Array.from({ length: 8 }, (_, i) => ({ id: `service/${i}`, version: 1 }));
   t.match(notes({}, { checks: others }), [
     /not in the baseline, .* count as new: service\/0, .*service\/4 and 3 more\./,

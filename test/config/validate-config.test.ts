@@ -78,14 +78,20 @@ const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: str
       'cluster:\n  dns:\n    somethingElse: x',
       '3:5: cluster.dns has no field "somethingElse"; valid fields: namespace, service, labels',
     ],
-    ['checks:\n  node/not-ready:\n    enabled: false', '3:5: checks.node/not-ready has no field "enabled"; valid fields: options'],
+    [
+      'checks:\n  node/not-ready:\n    enabled: false',
+      '3:5: checks.node/not-ready has no field "enabled"; valid fields: options',
+    ],
   ],
   'an unknown check is refused with the nearest id': [
     [
       'checks:\n  service/no-redy-endpoints: {}',
       '2:3: checks has no field "service/no-redy-endpoints"; did you mean "service/no-ready-endpoints"?',
     ],
-    ['checks:\n  storage/unbacked: {}', '2:3: checks has no field "storage/unbacked"; did you mean "acme:storage/unbacked"?'],
+    [
+      'checks:\n  storage/unbacked: {}',
+      '2:3: checks has no field "storage/unbacked"; did you mean "acme:storage/unbacked"?',
+    ],
   ],
   'an unknown option is refused with the nearest option': [
     [

@@ -67,7 +67,8 @@ t.test('consecutive Lists and the documents after them are read', t => {
     }
   }
   const lines = ['{"items": [', '1,', '2]}', '{"items": [', '3,', '{"a" 5}]}'];
-  for (const size of sizes) t.throws(() => read(lines.join('\n'), size), { line: 6, message: /a comma|not valid JSON/ });
+  for (const size of sizes)
+    t.throws(() => read(lines.join('\n'), size), { line: 6, message: /a comma|not valid JSON/ });
   t.end();
 });
 

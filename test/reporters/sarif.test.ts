@@ -126,7 +126,10 @@ t.test('if there are too many results, the least severe are omitted with a notic
   const [run] = (await print('github', many)).runs;
   t.equal(run.results.length, 5_000);
   t.equal(run.results[0].properties.severity, 'critical');
-  t.match(JSON.stringify(run.invocations[0].toolExecutionNotifications), /results with the lowest severity were omitted/);
+  t.match(
+    JSON.stringify(run.invocations[0].toolExecutionNotifications),
+    /results with the lowest severity were omitted/,
+  );
   for (const id of ['node/undecided', 'node/throws', 'config/waived-in-part'])
     t.ok(
       run.results.some(({ ruleId }: any) => ruleId === id),

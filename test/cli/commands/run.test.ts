@@ -138,7 +138,10 @@ t.test('a usage error gives exit code 2, a hint, and nothing on standard output'
     [['--no-config', ...recording, ''], /no check matches ""/],
     [['--no-config'], /no cluster to read: .*\n {2}kubefault run --kubeconfig FILE/],
     [['--no-config', '--kubeconfig', 'nowhere'], /kubeconfig nowhere: no such file/],
-    [['-c', 'bad.yaml', ...recording], /bad\.yaml:1:1: the configuration has no field "failon"; did you mean "failOn"\?/],
+    [
+      ['-c', 'bad.yaml', ...recording],
+      /bad\.yaml:1:1: the configuration has no field "failon"; did you mean "failOn"\?/,
+    ],
     [['-c', 'broken.json', ...recording], /broken\.json:1:2: /],
     [['-c', 'nowhere.yaml', ...recording], /configuration nowhere\.yaml cannot be read: no such file/],
     [['--no-config', ...recording, '--plugin', './nowhere'], /plugin \.\/nowhere cannot be loaded: there is no folder/],
