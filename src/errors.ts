@@ -136,11 +136,7 @@ const errors = {
     text: 'waivers {path} cannot be written: {reason}',
     hint: 'the folder must exist and have free space: kubefault doctor --write-waivers waivers.yaml',
   },
-  ERR_CONTRACT: {
-    exit: 2,
-    text: '{place}: {reason}',
-    hint: 'kubefault new check LAYER/NAME creates a working example',
-  },
+  ERR_CONTRACT: { exit: 2, text: '{place}: {reason}', hint: 'kubefault new check LAYER/NAME creates an example' },
   ERR_LOCK: {
     exit: 2,
     text: 'lock {path} cannot be read: {reason}',

@@ -41,7 +41,6 @@ export function permissions(
   ];
 }
 
-/** The permission that one resource or document needs. */
 interface Need extends Pick<Permission, 'ifAllowed' | 'onlyIn'>, Pick<Access, 'group' | 'resource' | 'verb'> {
   readonly namespaced: boolean;
   /** The id of the resource or document. */

@@ -17,7 +17,6 @@ export interface Diagnosis {
   readonly failOn: Threshold;
   /** The exit code of a run without findings. */
   readonly exit: 0 | 3;
-  /** The number of selected checks. */
   readonly checks: number;
   readonly notSelected: Plan['notSelected'];
   readonly rules: readonly AnsweredAccess[];
@@ -87,9 +86,7 @@ function warningsAbout({
 }): readonly string[] {
   const warnings: string[] = [];
   if (isAnonymous)
-    warnings.push(
-      'the API server treats you as anonymous: your credentials do not reach it. Do not grant permissions to that user',
-    );
+    warnings.push('the API server treats you as anonymous: check your credentials, and grant that user nothing');
   const unanswered = accesses.filter(({ outcome }) => outcome === 'unknown').length;
   if (unanswered > 0)
     warnings.push(

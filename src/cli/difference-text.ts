@@ -11,7 +11,6 @@ interface Item {
   readonly mark: '✗' | '?' | '·' | '✓';
   /** Plain text for a terminal. */
   readonly text: string;
-  /** The same as Markdown. */
   readonly markdown: string;
 }
 

@@ -58,7 +58,6 @@ export async function existingCluster(
   }
 }
 
-/** The cluster of `--kind-cluster`. */
 export interface KindTarget {
   /** Creates the cluster if necessary, and says how to connect. */
   readonly open: () => Promise<OpenCluster>;

@@ -20,12 +20,7 @@ export interface BundleFlags {
 /** Adds the options that select the configuration and the plugins. */
 export function bundleOptions(command: Command): Command {
   return command
-    .addOption(
-      envOption(
-        '-c, --config <file>',
-        'default: the nearest kubefault.config.{ts,js,yaml,json} in this folder or a parent folder',
-      ),
-    )
+    .addOption(envOption('-c, --config <file>', 'default: the nearest kubefault.config.{ts,js,yaml,json}'))
     .option('--no-config', 'use no configuration file')
     .addOption(
       envOption('--plugin <name>', 'a package or folder with additional checks (repeatable)').argParser(repeatable),

@@ -47,9 +47,7 @@ export function runOptions(command: Command): Command {
       ),
     )
     .addOption(envOption('--image <image>', 'the node image of a new kind cluster'))
-    .addOption(
-      envOption('--history <file>', 'an earlier recording of the same cluster, for checks that compare two times'),
-    )
+    .addOption(envOption('--history <file>', 'an earlier recording of the same cluster, for checks that compare'))
     .addOption(
       envOption(
         '--captured-at <time>',

@@ -28,8 +28,7 @@ export const configSchema = (checks: Readonly<Record<string, AnyCheck>>): JsonSc
     $schema: { type: 'string' },
     plugins: {
       type: 'array',
-      description:
-        'Additional checks: packages, or folders relative to this file (./checks). Their code runs with your permissions.',
+      description: 'Packages or folders (./checks) with more checks. Their code runs with your permissions.',
       items: {
         anyOf: [
           { type: 'string', minLength: 1 },

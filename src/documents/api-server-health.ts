@@ -1,10 +1,8 @@
 import { Malformed } from '../resources/malformed.ts';
 import { defineDocument } from './document.ts';
 
-/** The health of the API server, as the API server reports it. */
 export interface ApiServerHealth {
   readonly healthy: boolean;
-  /** The HTTP status. */
   readonly status: number;
   /** The results of the single health checks. Empty if the server reports only the status. */
   readonly checks: readonly { readonly name: string; readonly ok: boolean; readonly detail: string }[];

@@ -23,7 +23,6 @@ export interface Answer {
 
 /** A shell script that runs on the machine of a Node. The script must only read, and must not print secrets. */
 export interface NodeCommand {
-  /** The name of the Node. */
   readonly node: string;
   /** `spec.providerID` of the Node. It says how to reach the machine. */
   readonly providerID: string;

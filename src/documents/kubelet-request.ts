@@ -3,7 +3,6 @@ import { wellFormed } from './well-formed.ts';
 
 /** The key of documents that come from a kubelet. */
 export interface NodeKey {
-  /** The name of the Node. */
   readonly node: string;
 }
 

@@ -10,7 +10,6 @@ export const machinePods: readonly Permission[] = podPermissions('kubefault-node
 
 /** The key of documents that come from the machine of a Node. */
 export interface NodeMachineKey {
-  /** The name of the Node. */
   readonly node: string;
   /** `spec.providerID` of the Node. It says how to reach the machine. */
   readonly providerID: string;

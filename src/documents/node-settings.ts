@@ -36,7 +36,6 @@ export const nodeCommands = {
     "iptables-save -t nat | sed -n 's/^-A KUBE-SERVICES -d \\([0-9.]*\\).* --dport \\([0-9]*\\) .*/\\1:\\2/p'",
 } as const;
 
-/** The client certificate of a kubelet. */
 export interface KubeletCertificate {
   /** The common name: `system:node:worker-1`. */
   readonly name: string;

@@ -48,11 +48,7 @@ export class DocumentTable {
     const read = this.#read.get(nameOf(want));
     if (read || !this.#closed) return read;
     if (want.document.isSample) return { value: undefined, gap: undefined, at: timeless };
-    const gap = documentGap(
-      want,
-      'budget',
-      `${nameOf(want)} was requested too late: documents are read in three rounds`,
-    );
+    const gap = documentGap(want, 'budget', `${nameOf(want)} was requested after the last of three rounds`);
     return { value: undefined, gap, at: anytime };
   }
 

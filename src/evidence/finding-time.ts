@@ -4,7 +4,6 @@ import type { Interval } from './interval.ts';
 export interface FindingTime {
   /** The first look that saw the finding. All later looks saw the finding too. */
   readonly first: Interval;
-  /** The number of these looks. */
   readonly looks: number;
 }
 

@@ -48,7 +48,6 @@ export async function writeLocks(root: string, locks: Locks): Promise<string | u
   return oldLockPath(root);
 }
 
-/** The content of a `lock.json`. */
 export const printLock = (lock: Lock | undefined): string => `${JSON.stringify(lock, undefined, 2)}\n`;
 
 async function readJson(path: string): Promise<unknown> {

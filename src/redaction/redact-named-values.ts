@@ -36,7 +36,6 @@ const element = /[^<>\n]{0,80}>(?:<!\[CDATA\[)?([^<\n]{1,4096})</y;
 const openingQuote = /[bBrRuU$]?(\\{0,7})(["'`])(?![\]})]{0,8}\s{0,8}(?:,\s{0,40}\\{0,7}["'`{[]|[\]}]|$))/y;
 /** The sign `|` or `>`, with which YAML begins a text of several lines. */
 const blockSign = /[|>][+-]?\d?[+-]?[ \t]*(?:#[^\n]*)?\r?\n/y;
-/** A list in brackets. */
 const list = /\[([^[\]{\n]{1,1024})(?:\]|$)/y;
 /** A value that is only a reference: `${VAR}`, `$(VAR)`, `{{ .Values.x }}`. */
 const reference = /(?:\$\{\w[\w.]{0,100}\}|\$\(\w{1,100}\)|\{\{[^{}\n]{0,200}\}\})(?=[\s"'`,;&)\]}\\]|$)/y;

@@ -22,7 +22,6 @@ const reporters: Readonly<Record<string, () => Promise<Reporter>>> = {
   openmetrics: async () => (await import('./openmetrics.ts')).openmetrics,
 };
 
-/** The names that `--reporter` accepts. */
 export const reporterNames: readonly string[] = Object.keys(reporters);
 
 /**

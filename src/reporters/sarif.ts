@@ -228,7 +228,6 @@ const gapTextOf = ({ error, gaps, undecided, waiver }: CheckResult): string =>
     waiver && waiverText(waiver),
   ]).join('\n');
 
-/** A SARIF result about a check as a whole. */
 function resultOfCheck(check: string, { kind, text }: Summary, { start }: WholeRun, profile: SarifProfile): Json {
   const { cluster } = start;
   return {

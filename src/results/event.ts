@@ -19,7 +19,6 @@ export interface BundledPlugin {
   readonly plugin: string;
   readonly version: string;
   readonly digest: string;
-  /** The number of checks of the plugin. */
   readonly checks: number;
 }
 
@@ -66,7 +65,6 @@ export type RunEvent =
       /** Set if other runs examine the rest of the checks. */
       readonly shard?: Shard;
       readonly fleet?: Fleet;
-      /** The number of selected checks. */
       readonly checks: number;
       readonly notSelected: readonly { readonly check: string; readonly reason: string }[];
       /** Facts that a reader needs to understand the verdicts, one sentence each. */
@@ -118,5 +116,4 @@ export type RunEvent =
       readonly ended: string;
     };
 
-/** The events of one type: `RunEventOf<'end'>`. */
 export type RunEventOf<Type extends RunEvent['type']> = Extract<RunEvent, { readonly type: Type }>;

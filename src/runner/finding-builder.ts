@@ -81,7 +81,6 @@ export class FindingBuilder {
     };
   }
 
-  /** The repair of a message or of the check, with the data of the report. */
   #repairOf({ repair = this.#check.repair }: Message, data: ObjectFinding['data'], id: string): string | undefined {
     return repair && fillIn(repair, { ...inShell(data), object: '{object}' }, id);
   }

@@ -32,7 +32,6 @@ export class FindingTimes {
     for (const check of checks) this.#looks.set(check, this.looksOf(check) + 1);
   }
 
-  /** Notes that a check reports this finding, and returns the times of the finding. */
   note(check: string, found: ObjectFinding, now: Interval): FindingTime {
     const { id } = findingId(check, found);
     const known = this.#seen.get(id);

@@ -25,7 +25,6 @@ export interface NextLook {
   /** The resources and documents to read again, because a verdict that can still change depends on them. */
   readonly resources: readonly AnyResource[];
   readonly documents: readonly AnyDocument[];
-  /** The number of unsettled findings. */
   readonly unsettled: number;
   /** Some unsettled findings, in words. */
   readonly on: readonly string[];

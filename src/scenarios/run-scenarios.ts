@@ -11,7 +11,6 @@ import { runChecks } from './run-checks.ts';
 import { runScenario, type ScenarioOptions, type ScenarioResult } from './run-scenario.ts';
 import { shareRuns, staysInNamespace } from './shared-clusters.ts';
 
-/** The result of a scenario on one cluster. */
 export interface FinishedScenario extends ScenarioResult {
   /** The version of the API server, such as `v1.34.3`. */
   readonly kubernetes: string;
@@ -33,7 +32,6 @@ export interface ScenariosOptions extends ScenarioOptions {
   readonly existing?: Cluster | undefined;
 }
 
-/** One run of a scenario. */
 interface ScenarioJob {
   readonly found: FoundScenario;
   readonly image: string | undefined;

@@ -37,9 +37,7 @@ export const conditionsOf = ({ options, settings }: Contract, fixture: string): 
  * Functions that change the evidence of a fixture before the check reads it. The laws replace lists by gaps this way.
  */
 export interface Tampering {
-  /** Changes the list of one resource. */
   readonly change?: (collected: Collected) => Collected;
-  /** Changes the answer to the request for a document. */
   readonly answer?: (want: DocumentRequest, answered: DocumentAnswer) => DocumentAnswer;
 }
 

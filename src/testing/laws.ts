@@ -19,7 +19,6 @@ import { blind, mask, namespacesOf, nulled, pathsRead, pathWithoutIndexes, remov
  */
 export type Law = readonly [name: string, holds: () => void];
 
-/** The objects of each fixture, by name of the fixture. */
 export type Fixtures = ReadonlyMap<string, readonly RawObject[]>;
 
 /** The time limit of one law, milliseconds. A law can examine a fixture thousands of times. */

@@ -20,7 +20,6 @@ export interface WaiverOptions {
   readonly isLimited?: boolean;
 }
 
-/** A waiver at the time of a run. */
 export class RunWaiver {
   readonly waiver: Waiver;
   readonly pattern: ObjectPattern | undefined;

@@ -17,9 +17,7 @@ export function define(command: Command, setExitCode: (exit: number) => void): v
   command
     .argument('<old>', 'the JSON report of the earlier run; - is standard input')
     .argument('<new>', 'the JSON report of the later run')
-    .addOption(
-      new Option('-o, --output <format>', 'the output format').choices(['text', 'markdown', 'json']).default('text'),
-    )
+    .addOption(new Option('-o, --output <format>', 'the format').choices(['text', 'markdown', 'json']).default('text'))
     .addOption(envOption('--webhook <url>', 'also post the difference to this URL'))
     .addOption(
       envOption(

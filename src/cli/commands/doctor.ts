@@ -49,10 +49,7 @@ export function define(command: Command, setExitCode: (exit: number) => void): v
     .option('--write-waivers <file>', 'draft waivers for denied permissions; the file must not exist yet')
     .option('--owner <name>', 'the owner of these waivers (default: empty, to be filled in)')
     .addOption(
-      new Option(
-        '--until <date>',
-        'when these waivers expire, such as 2027-01-31 (default: empty, to be filled in)',
-      ).argParser(validDate),
+      new Option('--until <date>', 'when these waivers expire: 2027-01-31 (default: empty)').argParser(validDate),
     )
     .optionsGroup('Limits:');
   requestOptions(command).action(async (checks: readonly string[], flags: Flags) =>

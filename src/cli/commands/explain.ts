@@ -38,16 +38,9 @@ export function define(command: Command, setExitCode: (exit: number) => void): v
     .option('--on <object>', 'trace what the check reads and reports for one object: "Pod shop/web-1"')
     .optionsGroup('With --on:');
   targetOptions(command)
-    .addOption(
-      oneClusterOption('--snapshot <path>', 'read a recording instead of a cluster').conflicts([
-        'kubeconfig',
-        'context',
-      ]),
-    )
+    .addOption(oneClusterOption('--snapshot <path>', 'the recording to read').conflicts(['kubeconfig', 'context']))
     .addOption(envOption('--captured-at <time>', 'when the recording was made, as for kubefault run'))
-    .addOption(
-      envOption('--history <file>', 'an earlier recording of the same cluster, for checks that compare two times'),
-    );
+    .addOption(envOption('--history <file>', 'an earlier recording of the same cluster, for checks that compare'));
   requestOptions(capabilityDetailOptions(capabilityOptions(command))).action(async (id: string, flags: Flags) => {
     const bundle = await loadBundle(flags);
     const found = bundle.registered.find(entry => entry.id === id);

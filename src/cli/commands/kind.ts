@@ -25,9 +25,7 @@ export function define(command: Command, setExitCode: (exit: number) => void): v
   withCommonOptions(command.command('up [config]'))
     .description('create a cluster from a kind configuration file (default: one node)')
     .addOption(envOption('--image <image>', 'the node image, which determines the Kubernetes version'))
-    .addOption(
-      envOption('--wait <duration>', 'how long to wait until all Nodes are Ready; 0s does not wait').default('5m'),
-    )
+    .addOption(envOption('--wait <duration>', 'how long to wait for Ready Nodes; 0s does not wait').default('5m'))
     .option('--kubeconfig <file>', 'write a separate kubeconfig; your default kubeconfig is never changed')
     .action(async (config: string | undefined, flags: Flags) =>
       setExitCode(await withKind(flags, kind => up(kind, config, flags))),

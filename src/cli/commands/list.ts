@@ -22,9 +22,7 @@ export function define(command: Command): void {
     .addOption(new Option('--profile <name>', 'only checks of this profile').choices(['platform', 'workloads']))
     .addOption(new Option('--severity <severity>', 'only checks of this severity').choices(severities))
     .option('--all', 'also list the failure modes without a check, with the reason')
-    .addOption(
-      new Option('-o, --output <format>', 'the output format').choices(['table', 'json', 'name']).default('table'),
-    )
+    .addOption(new Option('-o, --output <format>', 'the format').choices(['table', 'json', 'name']).default('table'))
     .action(async (patterns: readonly string[], { output, all, profile, severity, ...flags }: Flags) => {
       const bundle = await loadBundle(flags);
       const rows = all ? failureModes(bundle) : checks(bundle, output);

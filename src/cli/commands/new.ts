@@ -12,10 +12,7 @@ export function define(command: Command): void {
   command
     .command('check <id>')
     .description('create the code, contract, fixtures and README of a new check')
-    .option(
-      '--dir <folder>',
-      'the folder of the checks (default: checks), or with --resource the folder of the package (default: .)',
-    )
+    .option('--dir <folder>', 'the target folder (default: checks, or . with --resource)')
     .option('--resource <id>', 'create a package with a check for a custom resource: cert-manager.io/v1/Certificate')
     .action(async (id: string, flags: { readonly dir?: string; readonly resource?: string }) => {
       if (!/^[a-z][a-z0-9-]*\/[a-z][a-z0-9-]*$/.test(id))

@@ -45,21 +45,14 @@ interface Flags extends BundleFlags {
 export function define(command: Command, setExitCode: (exit: number) => void): void {
   const run = command
     .command('run [scenario...]')
-    .description(
-      'test that checks pass, fail after a fault, and pass after the repair; give scenario names or check ids (default: all)',
-    );
+    .description('break and repair clusters; takes scenario names or check ids (default: all)');
   bundleOptions(run)
     .addOption(
       envOption('--image <image>', 'node image of kind (repeatable: each scenario runs on each)').argParser(repeatable),
     )
     .option('--load <image>', 'load a local image into new clusters (repeatable)', repeatable)
     .addOption(probeImageOption())
-    .addOption(
-      envOption('--kind-cluster <name>', 'break this existing cluster instead of new clusters').conflicts([
-        'image',
-        'jobs',
-      ]),
-    )
+    .addOption(envOption('--kind-cluster <name>', 'break this existing cluster').conflicts(['image', 'jobs']))
     .addOption(envOption('--grace <duration>', 'cap the grace of every check; 0s needs no waiting'))
     .addOption(envOption('--jobs <number>', 'how many clusters run in parallel').argParser(parseCount).default(1))
     .addOption(

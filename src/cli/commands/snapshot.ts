@@ -46,9 +46,7 @@ interface Flags extends SelectionFlags, TargetFlags, BundleFlags {
 export function define(command: Command, setExitCode: (exit: number) => void): void {
   const create = command
     .command('create <file>')
-    .description(
-      'write a redacted recording of a cluster: all resources that checks can read, logs and health endpoints',
-    )
+    .description('write a redacted recording of a cluster: resources, logs and health endpoints')
     .addHelpText('after', '\nkubefault rbac --record prints the smallest role that this command needs.');
   selectionOptions(bundleOptions(targetOptions(create)))
     .addOption(
@@ -63,13 +61,8 @@ export function define(command: Command, setExitCode: (exit: number) => void): v
   );
   selectionOptions(bundleOptions(command.command('script')))
     .description('print a script that records a cluster with kubectl alone, where kubefault cannot run')
-    .addOption(
-      new Option('--shell <name>', 'the shell that runs the script').choices(['sh', 'powershell']).default('sh'),
-    )
-    .addHelpText(
-      'after',
-      '\nThe output of the script is not redacted. To redact it: snapshot create FILE --snapshot FOLDER',
-    )
+    .addOption(new Option('--shell <name>', 'the target shell').choices(['sh', 'powershell']).default('sh'))
+    .addHelpText('after', '\nThe recording is not redacted. Redact it: snapshot create FILE --snapshot FOLDER')
     .action((checks: readonly string[], flags: ScriptFlags) => printScript(checks, flags));
   command
     .command('show <file>')

@@ -22,10 +22,7 @@ export function define(command: Command, setExitCode: (exit: number) => void): v
 async function verify(root: string, checks: readonly string[], writeLock: boolean): Promise<0 | 1> {
   if (!existsSync(root)) throw failure('ERR_CONTRACT', { place: root, reason: 'the folder of checks does not exist' });
   if (writeLock && checks.length > 0)
-    throw failure('ERR_USAGE', {
-      detail: '--write-lock applies to all checks, and cannot be combined with check ids',
-      command: 'verify',
-    });
+    throw failure('ERR_USAGE', { detail: '--write-lock applies to all checks: omit the ids', command: 'verify' });
   const locks: Record<string, Lock> = {};
   let lawsHold = true;
   const patterns = checks.map(patternOf);

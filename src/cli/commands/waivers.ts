@@ -23,7 +23,7 @@ export function define(command: Command, setExitCode: (exit: number) => void): v
   bundleOptions(command.command('list'))
     .argument('[file]', 'a waivers file (default: the waivers of the configuration)')
     .description('list the waivers, sorted by expiry')
-    .addOption(new Option('-o, --output <format>', 'the output format').choices(['text', 'json']).default('text'))
+    .addOption(new Option('-o, --output <format>', 'the format').choices(['text', 'json']).default('text'))
     .action(async (file: string | undefined, flags: BundleFlags & { readonly output: 'text' | 'json' }) => {
       const waivers = (await load(file, flags)).toSorted(
         (a, b) => (waiverEnd(a.until) ?? 0) - (waiverEnd(b.until) ?? 0),

@@ -19,7 +19,6 @@ export interface AnchoredFinding {
 
 /** Finds the ids of elements on the page. No id contains text from the cluster. */
 export interface Anchors {
-  /** The id of the row of a check. */
   readonly check: (id: string) => string | undefined;
   /** The findings of a check that the page shows. Findings that block come first. */
   readonly of: (check: string) => readonly AnchoredFinding[];

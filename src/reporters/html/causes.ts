@@ -98,7 +98,6 @@ interface ArticleOptions {
   readonly id: string;
   /** The highest number of effects that the article shows. */
   readonly maxEffects: number;
-  /** The level of the heading. */
   readonly level: number;
   readonly guide: Markup;
 }

@@ -43,9 +43,7 @@ export async function runInPod(
       );
       limit.addEventListener('abort', () =>
         reject(
-          signal.aborted
-            ? abortFailure(signal)
-            : new ApiFailure('timeout', `the command timed out after ${timeout / 1000} s`),
+          signal.aborted ? abortFailure(signal) : new ApiFailure('timeout', `timed out after ${timeout / 1000} s`),
         ),
       );
     });

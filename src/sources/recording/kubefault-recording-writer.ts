@@ -19,7 +19,6 @@ import {
 
 /** The evidence of a run, for a recording. */
 export interface EvidenceToRecord {
-  /** The version of kubefault. */
   readonly version: string;
   readonly target: string;
   readonly cluster: string;

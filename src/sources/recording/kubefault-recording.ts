@@ -25,7 +25,6 @@ export const manifestFile = 'manifest.json';
 type RecordedInterval = readonly [from: number | null, to: number | null];
 
 export interface Manifest {
-  /** The version of kubefault. */
   readonly version: string;
   /** The `target` and `cluster` of the Source that was recorded. */
   readonly target: string;

@@ -155,7 +155,6 @@ class CollectionErrors {
     });
   }
 
-  /** The folders with errors. */
   get folders(): readonly string[] {
     return [...this.#keysByFolder.keys()].toSorted();
   }

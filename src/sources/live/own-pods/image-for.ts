@@ -32,8 +32,7 @@ export async function imageFor(
   const [, provider, cluster] =
     /^kind:\/\/(docker|podman|nerdctl)\/([^/]+)\//.exec(nodes[0]?.spec?.providerID ?? '') ?? [];
   if (!provider || !cluster) {
-    if (wanted === undefined)
-      throw new ApiFailure('not-served', 'no image for the probe Pods is configured', { remedy });
+    if (wanted === undefined) throw new ApiFailure('not-served', 'no probe image is configured', { remedy });
     return wanted;
   }
   const image = wanted ?? ownImage;

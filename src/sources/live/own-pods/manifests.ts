@@ -12,7 +12,6 @@ export interface OwnPod {
   readonly name: string;
   readonly node: string;
   readonly image: string;
-  /** The program, as text. */
   readonly program: string;
   /** Fields of the Pod that only this kind of Pod has. */
   readonly spec: object;

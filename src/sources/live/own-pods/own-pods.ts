@@ -132,7 +132,6 @@ export class OwnPods {
     await this.#deleteNamespace(signal).catch(() => {});
   }
 
-  /** The path of the namespace in one version of the API. */
   #path(apiVersion = 'v1'): string {
     return `/${apiVersion.includes('/') ? 'apis' : 'api'}/${apiVersion}/namespaces/${this.#namespace}`;
   }
