@@ -18,7 +18,6 @@ import {
 } from './kubefault-recording.ts';
 
 export interface EvidenceToRecord {
-  /** The version of kubefault. */
   readonly version: string;
   readonly target: string;
   readonly cluster: string;
