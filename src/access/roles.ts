@@ -55,10 +55,10 @@ export interface RoleBindingManifest {
   readonly kind: 'ClusterRoleBinding' | 'RoleBinding';
   readonly metadata: RoleManifest['metadata'];
   readonly roleRef: { readonly apiGroup: string; readonly kind: RoleManifest['kind']; readonly name: string };
-  readonly subjects: readonly [Subject];
+  readonly subjects: readonly [RoleSubject];
 }
 
-type Subject =
+type RoleSubject =
   | { readonly kind: 'ServiceAccount'; readonly namespace: string; readonly name: string }
   | { readonly kind: 'User'; readonly apiGroup: string; readonly name: string };
 
@@ -77,7 +77,7 @@ export const roleBindings = (roles: readonly RoleManifest[], user: string): read
 /**
  * The user as the API writes it in a binding. The name of a ServiceAccount is `system:serviceaccount:NAMESPACE:NAME`.
  */
-function subjectOf(user: string): Subject {
+function subjectOf(user: string): RoleSubject {
   const [, namespace, name] = /^system:serviceaccount:([^:]+):([^:]+)$/.exec(user) ?? [];
   return namespace !== undefined && name !== undefined
     ? { kind: 'ServiceAccount', namespace, name }

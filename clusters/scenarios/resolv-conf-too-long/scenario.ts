@@ -16,7 +16,11 @@ export default defineScenario({
   fails: { 'dns/resolv-conf-limits-exceeded': [{ on: 'Node <worker2>', message: 'node' }] },
   fault: change(`cp /etc/resolv.conf /var/tmp/ && printf '${servers}' >> /etc/resolv.conf`),
   // The file is a mount of the container, and can be written but not replaced.
-  repair: change('cat /var/tmp/resolv.conf > /etc/resolv.conf'),
+  repair: async cluster => {
+    await change('cat /var/tmp/resolv.conf > /etc/resolv.conf')(cluster);
+    // Pods of the system on this Node can have got the event too.
+    await cluster.kubectl(['delete', 'events', '--all-namespaces', '--field-selector', 'reason=DNSConfigForming']);
+  },
   // The Pod can run on only one Node, so that `fails` can name this Node. The option makes the check ignore the Pod.
   options: { 'capacity/node-loss-headroom': { ignoreBelowPriority: 1 } },
 });
