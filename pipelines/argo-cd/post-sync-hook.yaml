@@ -1,4 +1,4 @@
-# Beside the manifests of an application: after each sync its namespace is judged, and a finding that blocks fails the sync.
+# Beside the manifests of an application: after each sync its namespace is examined, and a finding that blocks fails the sync.
 # Put the namespace of the application in the place of `shop`, four times.
 apiVersion: v1
 kind: ServiceAccount

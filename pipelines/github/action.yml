@@ -1,7 +1,7 @@
-# A step that judges a cluster. It ends as kubefault does: 0 nothing blocks, 1 a finding blocks, 2 usage or configuration,
+# A step that examines a cluster, with the exit code of kubefault: 0 nothing blocks, 1 a finding blocks, 2 usage or configuration,
 # 3 could not tell. Needs Node 20.19 or newer, which GitHub's runners have, and credentials that an earlier step has put in place.
 name: kubefault
-description: Judge a Kubernetes cluster, and say whether it may be promoted
+description: Examine a Kubernetes cluster, and say whether it may be promoted
 author: kubefault
 branding:
   icon: shield
@@ -14,11 +14,11 @@ inputs:
   snapshot:
     description: A recording, in place of a cluster
   kind-cluster:
-    description: The name of a cluster of kind on this runner, or the definition of one that is made for this step
+    description: The name of a kind cluster on this runner, or the kind configuration of a new cluster for this step
   profile:
     description: platform, workloads or all
   fail-on:
-    description: 'The least severity that blocks: critical, high, medium, low or never'
+    description: 'The lowest severity that blocks: critical, high, medium, low or never'
   config:
     description: 'A configuration file. Default: kubefault.config.* upwards from the working directory'
   baseline:
@@ -32,7 +32,7 @@ inputs:
     description: "Which kubefault is installed from npm. Default: that of this action. path: the one that is on the PATH"
 outputs:
   exit:
-    description: What kubefault ended with
+    description: The exit code of kubefault
     value: ${{ steps.kubefault.outputs.exit }}
   verdict:
     description: 'pass (0), blocked (1), could-not-tell (3), or error: there is no verdict'

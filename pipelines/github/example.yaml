@@ -1,4 +1,4 @@
-# .github/workflows/promotion.yaml of a repository that promotes a cluster: staging is judged, then production may follow.
+# .github/workflows/promotion.yaml of a repository that promotes a cluster: staging is examined, then production may follow.
 name: promotion
 on:
   workflow_dispatch:

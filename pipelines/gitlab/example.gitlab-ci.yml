@@ -1,4 +1,4 @@
-# A pipeline that promotes a cluster: staging is judged, then production may follow.
+# A pipeline that promotes a cluster: staging is examined, then production may follow.
 include:
   - local: pipelines/gitlab/kubefault.gitlab-ci.yml
 

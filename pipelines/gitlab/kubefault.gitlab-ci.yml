@@ -12,7 +12,7 @@
   variables:
     # Not KUBEFAULT_IMAGE: that is a flag, the node image of a cluster of kind.
     IMAGE_OF_KUBEFAULT: kubefault:0.1.0
-    # The cluster is what is judged: the clone only has the configuration.
+    # The cluster is what is examined: the clone only has the configuration.
     GIT_DEPTH: '1'
   # Above what --settle waits for.
   timeout: 30 minutes

@@ -1,4 +1,4 @@
-# Every night: judge the cluster, say what is new, keep the reports. Tonight already:
+# Every night: examine the cluster, say what is new, keep the reports. Tonight already:
 #   kubectl -n kubefault create job --from=cronjob/kubefault tonight
 apiVersion: batch/v1
 kind: CronJob

@@ -1,4 +1,4 @@
-# A Task that judges a cluster. It ends as kubefault does: 0 nothing blocks, 1 a finding blocks, 2 usage or configuration,
+# A Task that examines a cluster. Its exit code is that of kubefault: 0 nothing blocks, 1 a finding blocks, 2 usage or configuration,
 # 3 could not tell. With `retries: 1` a pipeline asks once more.
 #
 # The ServiceAccount of the run needs the rights of pipelines/kubernetes/rbac.yaml, unless a kubeconfig is given. A volume
@@ -14,7 +14,7 @@ metadata:
     tekton.dev/displayName: kubefault
     tekton.dev/tags: kubernetes, test
 spec:
-  description: Judges a Kubernetes cluster, and says whether it may be promoted.
+  description: Examines a Kubernetes cluster, and says whether it may be promoted.
   params:
     - name: image
       description: kubefault in a container, best by its digest
@@ -23,7 +23,7 @@ spec:
       description: platform, workloads or all
       default: platform
     - name: fail-on
-      description: 'The least severity that blocks: critical, high, medium, low or never'
+      description: 'The lowest severity that blocks: critical, high, medium, low or never'
       default: high
     - name: context
       description: 'Context of the kubeconfig. Default: its current one'

@@ -1,15 +1,15 @@
 import { join } from 'node:path';
 import t from 'tap';
+import builtin from '../../checks/index.ts';
+import type { Source } from '../../src/evidence/source.ts';
 import type { AnyObject } from '../../src/evidence/table.ts';
 import { packageRoot } from '../../src/package-root.ts';
 import { ClusterRole, ClusterRoleBinding, EndpointSlice, Role, RoleBinding } from '../../src/resources/index.ts';
 import { formatRef, toRef } from '../../src/resources/to-ref.ts';
-import { openSnapshot } from '../../src/sources/recording/snapshot.ts';
-import builtin from '../../checks/index.ts';
-import type { Source } from '../../src/evidence/source.ts';
 import type { Profile } from '../../src/results/event.ts';
 import { parseOptions } from '../../src/runner/parse-options.ts';
 import { fixture, fixtureNow } from '../../src/sources/fixture.ts';
+import { openSnapshot } from '../../src/sources/recording/snapshot.ts';
 import { runChecks } from '../runner/run-checks.ts';
 import { isFound, isHealthy } from './assertions.ts';
 import { ClusterBuilder } from './cluster-builder.ts';
@@ -71,6 +71,14 @@ async function examine({ build }: ClusterKind, profile: Profile, fault?: Fault):
   );
   return { ...events.at(-1), checks: events.flatMap(event => (event.type === 'check' ? event.result : [])) };
 }
+
+t.test('kind with its own add-ons has no finding of any severity, because each scenario starts from that', async t => {
+  const { checks } = await examine(kinds['kind'] as ClusterKind, 'all');
+  t.same(
+    checks.flatMap(({ findings }: any) => findings.map(({ id }: any) => id)),
+    [],
+  );
+});
 
 for (const kind of Object.values(kinds))
   t.test(kind.title, async t => {

@@ -67,7 +67,7 @@ const refusal = async (name: PluginName, from: string): Promise<KubefaultError> 
 };
 const idsOf = (plugin: Plugin): readonly string[] => register([plugin]).map(({ id }) => id);
 
-/** Judges objects in memory by the checks of one plugin. */
+/** Examines objects in memory by the checks of one plugin. */
 async function judge(plugin: Plugin, objects: readonly RawObject[]): Promise<readonly CheckResult[]> {
   const results: CheckResult[] = [];
   const planned = plan(register([plugin]), { checks: [], skip: [], profile: 'all', namespaces: undefined });

@@ -64,7 +64,7 @@ interface Outcome {
   readonly events: readonly RunEvent[];
 }
 
-/** Judges Services a and b. `asked` are the documents in the order in which the source was asked for them. */
+/** Examines Services a and b. `asked` are the documents in the order in which the source was asked for them. */
 async function judge(
   check: AnyCheck,
   documents: readonly RawObject[] = [],

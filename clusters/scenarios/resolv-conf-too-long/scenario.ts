@@ -18,8 +18,8 @@ export default defineScenario({
   // The file is a mount of the container, and can be written but not replaced.
   repair: async cluster => {
     await change('cat /var/tmp/resolv.conf > /etc/resolv.conf')(cluster);
-    // Pods of the system on this Node can have got the event too.
-    await cluster.kubectl(['delete', 'events', '--all-namespaces', '--field-selector', 'reason=DNSConfigForming']);
+    // Pods of kube-system on this Node can have the event too.
+    await cluster.kubectl(['-n', 'kube-system', 'delete', 'events', '--field-selector', 'reason=DNSConfigForming']);
   },
   // The Pod can run on only one Node, so that `fails` can name this Node. The option makes the check ignore the Pod.
   options: { 'capacity/node-loss-headroom': { ignoreBelowPriority: 1 } },

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: kubefault
-description: Judges the cluster every night, keeps the reports, and says what is new
+description: Examines the cluster every night, keeps the reports, and says what is new
 type: application
 version: 0.1.0
 appVersion: 0.1.0

@@ -1,10 +1,10 @@
 #!/bin/sh
-# One Pod of the Job: index 0 puts the parts together, every other index judges its part of the clusters.
+# One Pod of the Job: index 0 puts the parts together, every other index examines its part of the clusters.
 #
 #   fleet.sh [flags of kubefault run]
 #
 # $PARTS is the number of parts: completions of the Job, less one. Everything lies in a folder of this Job ($JOB_UID), so that
-# a part of an earlier Job is never taken for one of this. What a part that is missing should have judged makes the whole end
+# a part of an earlier Job is never taken for one of this. What a part that is missing should have examined makes the whole end
 # with 3. https://kubernetes.io/docs/tasks/job/indexed-parallel-processing-static/
 set -u
 

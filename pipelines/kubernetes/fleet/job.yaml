@@ -9,7 +9,7 @@ spec:
   completions: 3
   # All at once: index 0 waits for the others.
   parallelism: 3
-  # A cluster with a finding must not end the Pods that judge the others, as backoffLimit would. Kubernetes 1.29.
+  # A cluster with a finding must not end the Pods that examine the others, as backoffLimit would. Kubernetes 1.29.
   backoffLimitPerIndex: 0
   activeDeadlineSeconds: 3600
   template:
@@ -37,7 +37,7 @@ spec:
           command: [/bin/sh, /etc/kubefault/fleet.sh]
           args: [--no-config, --profile, all]
           env:
-            # Contexts of the kubeconfig, the same for every part: part i of n judges every n-th, from the i-th on.
+            # Contexts of the kubeconfig, the same for every part: part i of n examines every n-th, from the i-th on.
             - name: KUBEFAULT_CONTEXT
               value: staging,production
             - name: KUBEFAULT_KUBECONFIG
