@@ -141,7 +141,7 @@ export function countsOf(trees: readonly CauseTree[]): string {
   return `${plural(findings, 'finding')}${findings > trees.length ? `, ${plural(trees.length, 'cause')}` : ''}`;
 }
 
-/** Names each incomplete check above the branch: `possibly via node/not-ready, not looked at`. */
+/** Names each incomplete check above the branch: `possibly via node/not-ready, not examined`. */
 export const possiblyVia = ({ via }: Branch, { checks }: WholeRun): readonly string[] =>
   via.map(check => {
     const ran = checks.some(({ result }) => result.check.id === check);

@@ -36,7 +36,7 @@ export function unmet(
   }
   for (const name of expectedNamespaces) findNamespace(name, `Namespace ${name} must exist`);
   if (nodes.objects.length < fewestNodes) {
-    const text = `there must be at least ${plural(fewestNodes, 'Node')}, but ${nodes.objects.length} were seen`;
+    const text = `there must be at least ${plural(fewestNodes, 'Node')}, found ${nodes.objects.length}`;
     if (nodes.gap) unknown.push(`${text}: ${nodes.gap.detail}`);
     else broken.push(text);
   }

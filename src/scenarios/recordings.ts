@@ -23,23 +23,22 @@ export async function recordFault(
   if (!broken || !found) return finished;
   const isKept = (namespace = ''): boolean => !scenarios.some(other => other !== found && other.name === namespace);
   const draft = `${found.recording}.new`;
-  await writeKubefaultRecording(draft, {
-    ...broken,
-    version,
-    cluster,
-    target: `scenario ${found.name} (${found.digest}) on Kubernetes ${kubernetes}`,
-    tables: broken.tables.map(table => {
-      const objects = table.objects.filter(({ kind, metadata }) =>
-        isKept(kind === 'Namespace' ? metadata.name : metadata.namespace),
-      );
-      return new Table({ ...table, objects });
-    }),
-    // The name of a document begins with its namespace.
-    documents: broken.documents
-      .filter(({ want }) => isKept(want.document.name(want.key).split('/')[0]))
-      .map(withShortLog),
+  const tables = broken.tables.map(table => {
+    const objects = table.objects.filter(({ kind, metadata }) =>
+      isKept(kind === 'Namespace' ? metadata.name : metadata.namespace),
+    );
+    return new Table({ ...table, objects });
   });
-  const problems = await replay({ ...found, recording: draft }, options);
+  // The name of a document begins with its namespace.
+  const whole = broken.documents.filter(({ want }) => isKept(want.document.name(want.key).split('/')[0]));
+  const target = `scenario ${found.name} (${found.digest}) on Kubernetes ${kubernetes}`;
+  let problems: readonly string[] = [];
+  // Whole logs are kept only if the findings need them.
+  for (const documents of [whole.map(withShortLog), whole]) {
+    await writeKubefaultRecording(draft, { ...broken, version, cluster, target, tables, documents });
+    problems = await replay({ ...found, recording: draft }, options);
+    if (problems.length === 0) break;
+  }
   await (problems.length === 0 ? rename(draft, found.recording) : rm(draft));
   return problems.length === 0 ? finished : { ...finished, failed: { phase: 'replay', waited: 0, problems } };
 }

@@ -16,7 +16,7 @@ export interface Pending {
   readonly run?: true;
   /**
    * The checks that can explain this failure mode, as in a check. The search for causes continues past this failure
-   * mode, and the report marks it as "not looked at".
+   * mode, and the report marks it as "not examined".
    */
   readonly causedBy?: AnyCheck['causedBy'];
 }

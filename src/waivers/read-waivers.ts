@@ -83,7 +83,12 @@ const evidenceOf = ({ subject, reads, documents }: AnyCheck): readonly string[] 
 /** Evidence that a released version of a check needed. Waivers that name this evidence under `of` must still load. */
 const formerReads: Readonly<Record<string, readonly string[]>> = {
   'access/service-account-missing': ['v1/Pod'],
-  'capacity/metrics-api-unavailable': ['v1/Service', 'v1/Pod', 'apps/v1/Deployment', 'certificates.k8s.io/v1/CertificateSigningRequest'],
+  'capacity/metrics-api-unavailable': [
+    'v1/Service',
+    'v1/Pod',
+    'apps/v1/Deployment',
+    'certificates.k8s.io/v1/CertificateSigningRequest',
+  ],
   'control-plane/aggregated-api-unavailable': ['v1/Service', 'v1/Pod', 'v1/Node'],
   'control-plane/controller-manager-inactive': ['v1/Pod', 'v1/Node'],
   'control-plane/leader-flapping': ['v1/Pod'],
@@ -93,7 +98,10 @@ const formerReads: Readonly<Record<string, readonly string[]>> = {
   'workload/container-creating-stuck': ['v1/PersistentVolumeClaim', 'storage.k8s.io/v1/VolumeAttachment'],
   'workload/init-container-blocking': ['v1/Service'],
   'workload/readiness-failing': ['v1/Service'],
-  'workload/replica-creation-blocked': ['admissionregistration.k8s.io/v1/ValidatingWebhookConfiguration', 'admissionregistration.k8s.io/v1/MutatingWebhookConfiguration'],
+  'workload/replica-creation-blocked': [
+    'admissionregistration.k8s.io/v1/ValidatingWebhookConfiguration',
+    'admissionregistration.k8s.io/v1/MutatingWebhookConfiguration',
+  ],
 };
 
 /** The values of `of` that a waiver for this check can have. */

@@ -98,7 +98,10 @@ const cases: Readonly<Record<string, readonly (readonly [yaml: string, says: str
       'checks:\n  service/no-ready-endpoints:\n    options:\n      ignoreScaledToZeor: true',
       '4:7: checks.service/no-ready-endpoints.options has no field "ignoreScaledToZeor"; did you mean "ignoreScaledToZero"?',
     ],
-    ['checks:\n  node/not-ready:\n    options:\n      x: 1', '4:7: checks.node/not-ready.options has no field "x"; valid fields: grace'],
+    [
+      'checks:\n  node/not-ready:\n    options:\n      x: 1',
+      '4:7: checks.node/not-ready.options has no field "x"; valid fields: grace',
+    ],
   ],
   'an unknown enum value is refused with the allowed values': [
     [

@@ -278,7 +278,7 @@ t.test('the page of a large cluster has a limited size, and says what it omits',
       .length;
     t.ok(shown > 0, `${check} has its share`);
     if (shown < count)
-      t.match(said(html), `${count - shown} more findings left out of this page. The JSON report has them`);
+      t.match(said(html), `${count - shown} more findings left out of this page. The JSON report is complete`);
   }
   t.equal([...html.matchAll(/<article/g)].length, 500);
   t.match(said(html), /\n407 more causes left out of this page/);

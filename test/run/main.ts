@@ -19,16 +19,16 @@ const isWhole = !isE2e && words.length === 0;
 const files = ['test', 'clusters/kind-node-wrapper/test']
   .flatMap(folder => readdirSync(folder, { recursive: true, encoding: 'utf8' }).map(name => join(folder, name)))
   .filter(file => file.endsWith('.test.ts') && !file.includes('node_modules'))
-  .filter(file => /^test\/e2e\/|\.integration\./.test(file) === isE2e)
+  .filter(file => /^(test\/e2e|clusters)\//.test(file) === isE2e)
   .filter(file => words.length === 0 || words.some(word => file.includes(word)))
   .toSorted();
 const compiled = (file: string): string => file.replace('test/', 'dist/test/').replace(/\.ts$/, '.js');
 
-/** The files of one folder share a process. A file with a cluster has its own process. */
-const groups = groupBy(files, file => (/^test\/e2e\/[^/]+$|\.integration\./.test(file) ? file : dirname(file)));
+/** The files of one folder share a process. A file that starts clusters has its own process. */
+const groups = groupBy(files, file => (/^test\/e2e\/[^/]+$|^clusters\//.test(file) ? file : dirname(file)));
 
 /** These groups take longest, so they start first. */
-const slowest = /contracts|scenarios$|cli|e2e\/(kind|pipelines)\.|integration/;
+const slowest = /contracts|scenarios$|recording$|commands|e2e\/(kind|pipelines)\.|integration/;
 
 const jobs: (readonly [name: string, command: string, ...args: string[]])[] = [...groups]
   .toSorted(([a], [b]) => Number(slowest.test(b)) - Number(slowest.test(a)))

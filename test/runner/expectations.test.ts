@@ -41,13 +41,13 @@ t.test('an unmet expectation is reported with the value that was found', async t
     broken: [
       'kube-system must have the uid u-9, but it has u-1',
       'Namespace pay must exist, but there is no such Namespace',
-      'there must be at least 3 Nodes, but 2 were seen',
+      'there must be at least 3 Nodes, found 2',
     ],
     unknown: [],
   });
   t.same(told({ uid: 'u-1', nodes: 1 }, []).broken, [
     'kube-system must have the uid u-1, but there is no such Namespace',
-    'there must be at least 1 Node, but 0 were seen',
+    'there must be at least 1 Node, found 0',
   ]);
   t.same(told({ uid: 'u-2' }).broken.length, 1, 'the uid of another Namespace is not it');
 });
@@ -58,7 +58,7 @@ t.test('an expectation that cannot be verified is neither met nor unmet', async 
   t.same(unknown, [
     'kube-system must have the uid u-1, but this could not be verified: listing namespaces: refused',
     'Namespace shop must exist, but this could not be verified: listing namespaces: refused',
-    'there must be at least 3 Nodes, but 0 were seen: listing nodes: refused',
+    'there must be at least 3 Nodes, found 0: listing nodes: refused',
   ]);
   t.match(told({ uid: 'u-1' }, [object('Namespace', 'kube-system')]), { broken: [], unknown: [/has no uid/] });
 });

@@ -2,7 +2,8 @@ import t from 'tap';
 import builtin from '../../checks/index.ts';
 import { configuredGrace, parseOptions } from '../../src/runner/parse-options.ts';
 
-const graceOf = (check: any, given: Record<string, string>): unknown => configuredGrace(check, parseOptions(check, given));
+const graceOf = (check: any, given: Record<string, string>): unknown =>
+  configuredGrace(check, parseOptions(check, given));
 
 t.test('patience is an alias of grace', async t => {
   const check = builtin.checks['node/kubelet-unhealthy'];

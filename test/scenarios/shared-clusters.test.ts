@@ -31,7 +31,7 @@ t.test('findings in the namespaces of other scenarios are ignored, and all other
       result('dns/g', {
         verdict: 'error',
         findings: [finding('6', service('theirs'))],
-        error: { message: 'it threw' },
+        error: { message: 'the check threw' },
       }),
     ],
     causes: ['3', '2', '5'].map(id => ({ finding: id, explains: [], possibly: [] })),

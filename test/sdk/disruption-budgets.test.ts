@@ -87,7 +87,11 @@ t.test('the expected number of Pods comes from the controllers, and not from the
   t.same(allowance('web', { minAvailable: 'half' }), [3, 0, none]);
   t.same(allowance('db', { minAvailable: 1 }), [1, 0, 'minAvailable 1 of 1 desired Pod'], 'replicas not set means 1');
   t.same(allowance('tool', { minAvailable: 1 }), [1, 0, 'minAvailable 1 of 1 desired Pod']);
-  t.match(allowance('tool', { maxUnavailable: 1 }), [0, 0, 'counts Pods of controllers'], 'no controller, no share');
+  t.match(
+    allowance('tool', { maxUnavailable: 1 }),
+    [0, 0, 'counts only Pods with a controller'],
+    'no controller, no share',
+  );
   t.same(allowance('flow', { minAvailable: 2 }), [2, 0, 'minAvailable 2 of 2 desired Pods'], 'an unknown controller');
   t.same(allowance('flow', { minAvailable: 2 }, { expectedPods: 4 }), [4, 2, 'minAvailable 2 of 4 desired Pods']);
   t.same(allowance('web', { minAvailable: 3 }, { expectedPods: 4 })[1], 0, 'a status counts where nothing else does');

@@ -3,8 +3,8 @@ import { chmodSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { packageRoot } from '../../../src/package-root.ts';
-import { withoutStack } from '../../cli/without-stack.ts';
 import { kubeconfigFor } from '../../sources/kubeconfig-for.ts';
+import { withoutStack } from '../without-stack.ts';
 
 const cwd = t.testdir({ config: kubeconfigFor('https://127.0.0.1:1'), bin: {}, fpath: {} });
 const env = { KUBECONFIG: join(cwd, 'config') };

@@ -38,7 +38,7 @@ t.test('a name that does not exist is told apart from a missing answer', async t
 });
 
 t.test('the program answers line by line, and exits at the end of its input', async t => {
-  const text = readFileSync(new URL('../../src/sources/own-pods/prober.js', import.meta.url), 'utf8');
+  const text = readFileSync(new URL('../../../src/sources/live/own-pods/prober.js', import.meta.url), 'utf8');
   const child = spawn(process.execPath, ['--input-type=module', '--eval', `${text}\nawait serve();`]);
   const questions: readonly Question[] = [{ ask: 'nameservers' }, { ask: 'resolve', name: 'localhost' }];
   for (const [id, question] of questions.entries()) child.stdin.write(`${JSON.stringify({ id, question })}\n`);
@@ -52,7 +52,7 @@ t.test('the program answers line by line, and exits at the end of its input', as
 });
 
 t.test('without a request, the program exits by itself', async t => {
-  const text = readFileSync(new URL('../../src/sources/own-pods/prober.js', import.meta.url), 'utf8');
+  const text = readFileSync(new URL('../../../src/sources/live/own-pods/prober.js', import.meta.url), 'utf8');
   const child = spawn(process.execPath, ['--input-type=module', '--eval', `${text}\nawait serve(0, 100);`]);
   t.equal((await once(child, 'exit'))[0], 0);
 });

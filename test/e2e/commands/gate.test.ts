@@ -145,7 +145,7 @@ t.test('an unexpected cluster is refused, and a cluster that cannot be verified 
   t.equal(JSON.parse(right.stdout).clusterUid, 'the-one');
   for (const [expect, says] of [
     ['{ uid: another }', /kube-system must have the uid another, but it has the-one/],
-    ['{ nodes: 2 }', /at least 2 Nodes, and 1 were seen/],
+    ['{ nodes: 2 }', /at least 2 Nodes, found 1/],
     ['{ namespaces: [payments] }', /Namespace payments must exist/],
   ] as const) {
     const wrong = await judge(expect);

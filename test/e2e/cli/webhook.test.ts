@@ -2,9 +2,9 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import t, { type Test } from 'tap';
-import { reportOf } from '../baseline/report-of.ts';
-import { findingOf, resultOf } from '../results/result-of.ts';
-import { withoutStack } from './without-stack.ts';
+import { reportOf } from '../../baseline/report-of.ts';
+import { findingOf, resultOf } from '../../results/result-of.ts';
+import { withoutStack } from '../without-stack.ts';
 
 /** A webhook that answers with this status, and keeps what it gets. */
 async function webhook(t: Test, status: number): Promise<{ readonly url: string; readonly bodies: any[] }> {

@@ -2,9 +2,9 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { packageRoot } from '../../src/package-root.ts';
-import { kubeconfigFor } from '../sources/kubeconfig-for.ts';
-import { serve } from '../sources/serve.ts';
+import { packageRoot } from '../../../src/package-root.ts';
+import { kubeconfigFor } from '../../sources/kubeconfig-for.ts';
+import { serve } from '../../sources/serve.ts';
 
 /** From the signal to the end of the process, milliseconds. */
 const limit = 2_000;

@@ -60,7 +60,7 @@ t.test('--on shows what a check read and reported for one object', async t => {
   t.match(stdout, /\nApplied\n {2}grace 2m\n {2}option ignoreScaledToZero = true\n/);
   t.match(
     stdout,
-    /\nReported\n {2}high: Service shop\/cart: has no endpoint\n.* since 2026-11-21T\S+ .* it counts\n {4}fix: kubectl .*\n$/,
+    /\nReported\n {2}high: Service shop\/cart: has no endpoints\n.* since 2026-11-21T\S+ .* it counts\n {4}fix: kubectl .*\n$/,
   );
 });
 
@@ -71,7 +71,7 @@ t.test('--on explains a healthy object, a skipped object, and a controller that 
   );
   t.match(
     (await on('node/lease-stale', 'Node demo-worker2')).stdout,
-    /Reported\n {2}not applicable: it is not Ready\n$/,
+    /Reported\n {2}not applicable: it is NotReady\n$/,
   );
   const lifted = await on('workload/image-pull-failure', 'Deployment shop/web');
   t.match(lifted.stdout, /on Pod shop\/web-\w+-\w+\n[\s\S]*cannot be pulled/);
@@ -117,10 +117,10 @@ t.test('an object that does not exist is refused, with the kinds that the check 
   t.match(stderr, /does not examine Pod shop\/web: the object does not exist, or the check examines only Service\n/);
 });
 
-t.test('a failure mode without a check is explained by what it waits for', async t => {
+t.test('a failure mode without a check says why it has no check', async t => {
   const { exit, stdout } = await withoutStack(t, ['explain', '--no-config', 'etcd/quorum-lost']);
   t.equal(exit, 0);
-  t.match(stdout, /^# etcd\/quorum-lost\n\n.*\n\nNo check: waits for node-access\.\n\nMay be explained by\n/);
+  t.match(stdout, /^# etcd\/quorum-lost\n\n.*\n\nNo check: the run itself\.\n\nMay be explained by\n/);
 });
 
 t.test('the checks that may explain a check, and those that the check may explain, are listed', async t => {

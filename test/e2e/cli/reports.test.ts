@@ -2,11 +2,11 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { packageRoot } from '../../src/package-root.ts';
-import { reporterNames } from '../../src/reporters/index.ts';
-import { kubeconfigFor } from '../sources/kubeconfig-for.ts';
-import { serve } from '../sources/serve.ts';
-import { withoutStack } from './without-stack.ts';
+import { packageRoot } from '../../../src/package-root.ts';
+import { reporterNames } from '../../../src/reporters/index.ts';
+import { kubeconfigFor } from '../../sources/kubeconfig-for.ts';
+import { serve } from '../../sources/serve.ts';
+import { withoutStack } from '../without-stack.ts';
 
 const recording = [
   '--snapshot',

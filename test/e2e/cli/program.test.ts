@@ -2,8 +2,8 @@ import { spawn, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { packageRoot } from '../../src/package-root.ts';
-import { withoutStack } from './without-stack.ts';
+import { packageRoot } from '../../../src/package-root.ts';
+import { withoutStack } from '../without-stack.ts';
 
 const commands = [
   'run',

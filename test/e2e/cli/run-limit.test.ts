@@ -2,10 +2,10 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import t from 'tap';
-import { RunLimit } from '../../src/cli/run-limit.ts';
-import { kubeconfigFor } from '../sources/kubeconfig-for.ts';
-import { serve } from '../sources/serve.ts';
-import { withoutStack } from './without-stack.ts';
+import { RunLimit } from '../../../src/cli/run-limit.ts';
+import { kubeconfigFor } from '../../sources/kubeconfig-for.ts';
+import { serve } from '../../sources/serve.ts';
+import { withoutStack } from '../without-stack.ts';
 
 t.test('the time runs only between resume and pause', async t => {
   const { signal } = new AbortController();

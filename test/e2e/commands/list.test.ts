@@ -75,7 +75,7 @@ t.test('--all lists every failure mode with its check, or the reason why it has 
     t.match(state, /^(check|waits for [a-z, -]+|part of [a-z-]+\/[a-z-]+|not written yet|the run itself)$/);
   t.match(
     rows.find(({ id }) => id === 'etcd/quorum-lost'),
-    { state: 'waits for node-access', needs: ['node-access'] },
+    { state: 'the run itself' },
   );
   const table = await withoutStack(t, ['list', '--no-config', '--all']);
   t.equal(table.stdout.trimEnd().split('\n').length, rows.length);

@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import t, { type Test } from 'tap';
-import { packageRoot } from '../../src/package-root.ts';
-import { withoutStack } from './without-stack.ts';
+import { packageRoot } from '../../../src/package-root.ts';
+import { withoutStack } from '../without-stack.ts';
 
 const recording = [
   '--snapshot',

@@ -130,7 +130,7 @@ t.test('an authorizer error makes a permission unknown: it may block, and no rol
   t.match(stdout, /\? list leases \(coordination\.k8s\.io\): unknown \(webhook "policy" timed out\)\n/);
   t.match(stdout, /\n {6}can turn inconclusive, and block: node\/lease-stale\n/);
   t.match(stdout, /warning: the server did not answer 1 of 2 access reviews/);
-  t.notMatch(stdout, /denied|kind: ClusterRole/);
+  t.notMatch(stdout, /: denied|kind: ClusterRole/);
 });
 
 t.test('with -n, each namespace is reviewed separately', async t => {
