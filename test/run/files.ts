@@ -9,8 +9,12 @@ const files = process.argv.slice(2);
 process.argv.splice(3);
 const { default: t } = await import('tap');
 
+// After `t.teardown`, tap would end as soon as no test runs, even while the next file loads.
+t.teardown = t.after;
+
 for (const file of files) {
   await import(pathToFileURL(file).href);
   // tap starts this test when all tests of the file have ended.
   await t.test(`end of ${file}`, async () => {});
 }
+t.end();

@@ -514,7 +514,7 @@ t.test(
         .catch((error: unknown) => error),
       own,
     );
-    t.ok(tools.told.some(line => /^cluster kf-\S+ is not deleted: .*; when the container runtime answers/.test(line)));
+    t.ok(tools.told.some(line => /^cluster kf-\S+ was not deleted: .*; when the container runtime answers/.test(line)));
     t.equal(tools.files.length, 1, 'its folder stays, for a sweep to find');
 
     const frozen = Object.freeze(new KindError('Timeout', 'x', { command: 'y' }));
