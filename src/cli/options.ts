@@ -48,7 +48,6 @@ function notEmpty(value: string): string {
   return value;
 }
 
-/** Parses a whole number above 0. */
 export function parseCount(value: string): number {
   const number = Number(value);
   if (!Number.isInteger(number) || number < 1) throw new InvalidArgumentError('Expected an integer above 0.');

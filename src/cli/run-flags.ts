@@ -105,7 +105,6 @@ function parseShard(value: string): Shard {
   return { index: Number(index), of: Number(of) };
 }
 
-/** The contexts of the kubeconfig that a run examines. */
 interface RunContexts {
   /** The contexts of this run. Undefined stands for the current context of the kubeconfig. */
   readonly selected: readonly (string | undefined)[];

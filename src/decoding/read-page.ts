@@ -11,7 +11,6 @@ export interface Page {
    * write it, the parsed items.
    */
   readonly items?: unknown;
-  /** True if the items are protobuf. */
   readonly isProtobuf?: true;
 }
 

@@ -6,7 +6,6 @@ export type Severity = (typeof severities)[number];
 /** The lowest severity that blocks. With `never`, findings do not block. */
 export type Threshold = Severity | 'never';
 
-/** Is the severity as bad as the threshold, or worse? */
 export const reaches = (severity: Severity, threshold: Threshold): boolean =>
   threshold !== 'never' && severities.indexOf(severity) <= severities.indexOf(threshold);
 

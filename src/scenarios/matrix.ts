@@ -6,7 +6,6 @@ import type { FinishedScenario } from './run-scenarios.ts';
 interface Counted {
   /** The number of successful runs. */
   readonly well: number;
-  /** The number of all runs. */
   readonly of: number;
 }
 

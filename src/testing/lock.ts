@@ -9,7 +9,6 @@ import type { Fixtures } from './laws.ts';
  */
 export interface Lock {
   readonly version: number;
-  /** The digests of each fixture, by name of the fixture. */
   readonly fixtures: Readonly<
     Record<
       string,

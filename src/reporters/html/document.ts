@@ -72,7 +72,6 @@ export const filter: Markup = markup`<form id="filter" class="filter" role="sear
 </form>
 `;
 
-/** The footer, the script and the end of the page. */
 export const documentEnd = (footer: Markup): string =>
   `${markup`<footer class="bottom">${footer}</footer>
 ${trusted(`<script>${script}</script>`)}

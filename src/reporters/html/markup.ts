@@ -22,10 +22,8 @@ export function markup(strings: TemplateStringsArray, ...pieces: readonly Piece[
 /** Takes a string as HTML, without escaping. Only for HTML of this project, or for HTML made of escaped text. */
 export const trusted = (html: string): Markup => new Markup(html);
 
-/** Escapes text and keeps its line breaks. */
 export const lines = (text: string): Markup => new Markup(escaped(clean(text)));
 
-/** Puts a comma between the pieces. */
 export const commaSeparated = (pieces: readonly Piece[]): Piece => pieces.map((piece, i) => [i > 0 && ', ', piece]);
 
 function htmlOf(piece: Piece): string {

@@ -33,7 +33,6 @@ export const isListOf = (resource: AnyResource, { isComplete, itemType, objects 
 export const namespacesOf = (objects: readonly RawObject[]): ReadonlySet<string> =>
   new Set(objects.flatMap(({ metadata }) => (typeof metadata?.namespace === 'string' ? metadata.namespace : [])));
 
-/** Does a list have no objects of another namespace? */
 export const showsOnly = (namespace: string, { objects }: RecordedList): boolean =>
   [...namespacesOf(objects)].every(other => other === namespace);
 

@@ -71,7 +71,6 @@ const leadsToFile = (link: string): Promise<boolean> =>
     () => true,
   );
 
-/** Opens files that are not in an archive. */
 const openFiles = (path: string, names: readonly string[], pathOf: (name: string) => string): RecordingFiles => ({
   path,
   isArchive: false,

@@ -8,7 +8,6 @@ export const ofRun = { 'app.kubernetes.io/managed-by': 'kubefault' };
 
 /** A Pod that runs the program in `prober.ts`. */
 export interface OwnPod {
-  /** The name of its Job. */
   readonly name: string;
   readonly node: string;
   readonly image: string;
