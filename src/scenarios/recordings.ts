@@ -1,6 +1,6 @@
 import { rename, rm } from 'node:fs/promises';
 import type { Read } from '../evidence/document-table.ts';
-import { Table } from '../evidence/table.ts';
+import { type AnyObject, Table } from '../evidence/table.ts';
 import { openKubefaultRecording } from '../sources/recording/kubefault-recording-reader.ts';
 import { writeKubefaultRecording } from '../sources/recording/kubefault-recording-writer.ts';
 import { version } from '../version.ts';
@@ -23,12 +23,12 @@ export async function recordFault(
   if (!broken || !found) return finished;
   const isKept = (namespace = ''): boolean => !scenarios.some(other => other !== found && other.name === namespace);
   const draft = `${found.recording}.new`;
-  const tables = broken.tables.map(table => {
-    const objects = table.objects.filter(({ kind, metadata }) =>
-      isKept(kind === 'Namespace' ? metadata.name : metadata.namespace),
-    );
-    return new Table({ ...table, objects });
-  });
+  const isObjectKept = ({ kind, metadata }: AnyObject): boolean =>
+    isKept(kind === 'Namespace' ? metadata.name : metadata.namespace);
+  const tables = broken.tables.map(
+    ({ resource, objects, gap, seen, at }) =>
+      new Table({ resource, objects: objects.filter(isObjectKept), gap, seen, at }),
+  );
   // The name of a document begins with its namespace.
   const whole = broken.documents.filter(({ want }) => isKept(want.document.name(want.key).split('/')[0]));
   const target = `scenario ${found.name} (${found.digest}) on Kubernetes ${kubernetes}`;

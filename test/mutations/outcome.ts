@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { compileFunction } from 'node:vm';
 import * as documents from 'kubefault/documents';
 import * as resources from 'kubefault/resources';
 import * as sdk from 'kubefault/sdk';
@@ -49,7 +50,7 @@ const packages: Readonly<Record<string, object>> = {
 function loadContract(folder: string, mutant?: Mutant): Proven {
   const modules = new Map<string, object>(Object.entries(packages));
   const load = (name: string): any => {
-    if (!modules.has(name)) modules.set(name, new Function('load', bodyOf(join(folder, name), mutant))(load));
+    if (!modules.has(name)) modules.set(name, compileFunction(bodyOf(join(folder, name), mutant), ['load'])(load));
     return modules.get(name);
   };
   return load('./contract.ts').default;
