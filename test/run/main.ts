@@ -27,10 +27,8 @@ const compiled = (file: string): string => file.replace('test/', 'dist/test/').r
 /** The files of one folder share a process. A file that starts clusters has its own process. */
 const groups = groupBy(files, file => (/^test\/e2e\/[^/]+$|^clusters\//.test(file) ? file : dirname(file)));
 
-/** These groups create kind clusters. */
-const withClusters = /e2e\/(kind|pipelines|healthy|own-pods|run-kind-cluster)\.test|integration/;
 /** These groups take longest, so they start first. */
-const slowest = /contracts|scenarios$|recording$|commands|cli$|pipelines$|e2e\/kind\./;
+const slowest = /contracts|scenarios$|recording$|commands|cli$|pipelines$|e2e\/(kind|pipelines)\./;
 
 const jobs: (readonly [name: string, command: string, ...args: string[]])[] = [...groups]
   .toSorted(([a], [b]) => Number(slowest.test(b)) - Number(slowest.test(a)))
@@ -60,22 +58,12 @@ async function run([name, command, ...args]: (typeof jobs)[number]): Promise<str
   return stdout;
 }
 
-/** Runs the jobs of a queue with several workers. */
-async function runAll(queue: typeof jobs, workers: number): Promise<void> {
-  const work = async (): Promise<void> => {
-    for (let job = queue.shift(); job; job = queue.shift()) await run(job);
-  };
-  await Promise.all(Array.from({ length: workers }, work));
-}
-
 if (isWhole) rmSync('coverage', { recursive: true, force: true });
-const clusterJobs = jobs.filter(([name]) => withClusters.test(name));
-const otherJobs = jobs.filter(job => !clusterJobs.includes(job));
-// Tests with clusters mostly wait, so one other job runs beside them. More would starve the clusters.
-await Promise.all([
-  runAll(clusterJobs, 2).then(() => runAll(otherJobs, availableParallelism() - 1)),
-  runAll(otherJobs, 1),
-]);
+// With a third job, etcd of a test cluster times out on two cores.
+const workers = Array.from({ length: isE2e ? 2 : availableParallelism() }, async () => {
+  for (let job = jobs.shift(); job; job = jobs.shift()) await run(job);
+});
+await Promise.all(workers);
 if (isWhole) process.stdout.write(await run(['coverage', process.execPath, 'node_modules/c8/bin/c8.js', 'report']));
 process.stdout.write(`${passed} passed, ${failed} failed\n`);
 process.exitCode = failed > 0 || passed === 0 ? 1 : 0;
