@@ -168,7 +168,7 @@ function lineOfBranch(branch: Branch, style: Style): string {
   return `${sign} ${text} ${colors.dim(oneLine(`(${facts.join(' · ')})`))}`;
 }
 
-/** What a reader must know to assess the finding: unsettled, suspected, new or known, waived. */
+/** Labels that qualify a finding: unsettled, suspected, new or known, waived. */
 const marksOf = (finding: Finding): string[] => {
   const { state, confidence, novelty, waiver } = finding;
   return textsOf([

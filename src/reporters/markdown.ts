@@ -98,7 +98,7 @@ function namesOf(findings: readonly Finding[]): string {
   return `${names.join(', ')}${findings.length > maxNamed ? ` and ${findings.length - maxNamed} more` : ''}`;
 }
 
-/** What a reader must know to assess the finding: `, unsettled, suspected`. Usually empty. */
+/** Labels that qualify a finding: `, unsettled, suspected`. Usually empty. */
 const marksOf = (finding: Finding): string => {
   const { state, confidence, novelty, waiver } = finding;
   const marks = textsOf([

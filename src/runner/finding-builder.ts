@@ -13,7 +13,7 @@ import { configuredGrace } from './parse-options.ts';
 import { inShell } from './repair.ts';
 import { Misuse, type Subject, Undecided } from './subject.ts';
 
-/** What a report says beside its message. */
+/** The third argument of `report`. */
 export type AnyCircumstances = Circumstances<any, any>;
 type ObjectWithConditions = Parameters<
   typeof condition<{ readonly type?: string; readonly lastTransitionTime?: string }>

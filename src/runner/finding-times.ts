@@ -10,7 +10,7 @@ import { findingId } from './finding-id.ts';
 export class FindingTimes {
   /** When the run began to read, by the server's clock, milliseconds since the epoch. */
   readonly began: number;
-  /** By id of the finding. `last` is the number of the latest look that saw the finding. */
+  /** The key is the id of the finding. `last` is the number of the latest look that saw the finding. */
   readonly #seen: Map<string, FindingTime & { readonly last: number }>;
   /** The number of looks of each check. A check that is missing here has looked once. */
   readonly #looks = new Map<string, number>();

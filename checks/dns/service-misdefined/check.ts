@@ -39,7 +39,7 @@ export default defineCheck({
     const { clusterIP, ports = [], selector = {} } = service.spec ?? {};
     if (clusterIP === 'None') report('headless', {});
 
-    // Without a selector, the endpoints point to a nameserver outside of the cluster.
+    // A Service without a selector has endpoints that point to a nameserver outside of the cluster.
     const isManual = Object.keys(selector).length === 0;
     if (isManual && slicesOf(service, { list }).some(slice => readyEndpoints(slice).length > 0)) return;
     const pods = findClusterDns(settings, { derive, list }).live();

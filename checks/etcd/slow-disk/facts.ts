@@ -17,7 +17,7 @@ export function quantile(
   const total = counts.get(Number.POSITIVE_INFINITY) ?? 0;
   const limits = [...counts.keys()].toSorted((a, b) => a - b);
   const isEnough = (limit: number): boolean => (counts.get(limit) ?? 0) >= total * share;
-  // In the bucket +Inf, only the lower bound of the latency is known.
+  // The bucket +Inf gives only the lower bound of the latency.
   const seconds = limits.find(isEnough) ?? 0;
   return { total, seconds: Number.isFinite(seconds) ? seconds : (limits.at(-2) ?? 0) };
 }

@@ -98,7 +98,7 @@ const livePods = ({ list }: Reader<typeof Pod>): readonly Pod[] => list(Pod).fil
  * Since when a driver has been missing on a Node (RFC 3339). Undefined: unknown.
  *
  * The later of two times counts: when the first Pod was scheduled, and when the kubelet last wrote its list of drivers.
- * Without managedFields, the time of that write is unknown. The oldest Pending Pod then gives the time.
+ * The time of that write is unknown without managedFields. The oldest Pending Pod then gives the time.
  */
 export function missingSince(node: Node, csiNode: CSINode | undefined, pods: readonly Pod[]): string | undefined {
   const first = pods.map(scheduledAt).toSorted()[0];

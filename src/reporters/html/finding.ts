@@ -35,7 +35,7 @@ export function since(finding: Finding, asOf: string | undefined): Markup | unde
 export const fieldOf = ({ path }: Finding): Markup | undefined =>
   path && path.length > 0 ? markup`at <code>${path.join('.')}</code>` : undefined;
 
-/** What a reader must know to assess the finding: unsettled, suspected, new or known, waived. */
+/** Labels that qualify a finding: unsettled, suspected, new or known, waived. */
 export const marks = (finding: Finding): readonly Markup[] => [
   ...(finding.state === 'unsettled'
     ? [markup`<span class="tag">unsettled</span> ${unsettledText(finding).replace(/^unsettled: /, '')}`]
