@@ -1,9 +1,9 @@
 import type { FindingTime } from '../evidence/finding-time.ts';
-import { GapError } from '../evidence/gap-error.ts';
 import { type Interval, isOlder } from '../evidence/interval.ts';
 import type { AnyObject } from '../evidence/table.ts';
 import type { Ref } from '../resources/resource.ts';
 import type { AnyCheck, Circumstances, Message } from '../sdk/check.ts';
+import { ifSeen } from '../sdk/define-check.ts';
 import { condition } from '../sdk/pods.ts';
 import { lastWritten } from '../sdk/time.ts';
 import { parseDuration } from '../text/duration.ts';
@@ -11,7 +11,7 @@ import type { ObjectFinding } from './examination.ts';
 import type { ExamineOptions } from './examine-options.ts';
 import { configuredGrace } from './parse-options.ts';
 import { placeholder } from './repair.ts';
-import { Misuse, type Subject, Undecided } from './subject.ts';
+import { Misuse, type Subject } from './subject.ts';
 
 /** The third argument of `report`. */
 export type AnyCircumstances = Circumstances<any, any>;
@@ -35,7 +35,7 @@ export class FindingBuilder {
   ofReport(subject: Subject, message: string, data: ObjectFinding['data'], at: AnyCircumstances): ObjectFinding {
     // This call throws if the report is invalid, even if `instead` then replaces the finding.
     const finding = this.#create(subject, message, data, at);
-    const replacement = at.instead && ifDecided(at.instead);
+    const replacement = at.instead && ifSeen(at.instead);
     if (!replacement) return this.#escalated(subject, finding, at);
     const [otherMessage, otherData, changes] = replacement;
     const circumstances = { ...at, ...changes };
@@ -48,7 +48,7 @@ export class FindingBuilder {
    */
   #escalated(subject: Subject, finding: ObjectFinding, at: AnyCircumstances): ObjectFinding {
     // Undefined if the report does not ask for a peer, or if a gap hides the answer. The milder finding then stands.
-    const hasPeer = at.hasHealthyPeer && ifDecided(at.hasHealthyPeer);
+    const hasPeer = at.hasHealthyPeer && ifSeen(at.hasHealthyPeer);
     if (hasPeer !== false) return finding;
     const messages = Object.entries(this.#check.messages as Readonly<Record<string, string | Message>>);
     const [severeId] =
@@ -167,16 +167,4 @@ function valueFor(name: string, data: ObjectFinding['data'], message: string): s
   if (typeof value !== 'string' && !(typeof value === 'number' && Number.isFinite(value)))
     throw new Misuse(`message "${message}" needs {${name}}, found ${String(value)}`);
   return String(value);
-}
-
-/**
- * Returns the result of `work`. Undefined if `work` needs evidence that was not seen. That gap counts for the check.
- */
-function ifDecided<T>(work: () => T): T | undefined {
-  try {
-    return work();
-  } catch (error) {
-    if (error instanceof GapError || error instanceof Undecided) return undefined;
-    throw error;
-  }
 }

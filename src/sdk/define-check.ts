@@ -39,16 +39,21 @@ export function prefetch<D extends AnyDocument, K>(
 }
 
 /**
- * Returns the result of `read`, or undefined if its evidence was not seen. The gap still counts for the check.
+ * Returns the result of `read`, or `otherwise` if its evidence was not seen. The gap still counts for the check. An age
+ * that `older` cannot decide is treated like a gap.
  *
  * A team may not be allowed to read Nodes or other namespaces. With `ifSeen`, a check still reports what the namespace
  * alone proves.
  */
-export function ifSeen<T>(read: () => T): T | undefined {
+export function ifSeen<T>(read: () => T): T | undefined;
+export function ifSeen<T>(read: () => T, otherwise: T): T;
+export function ifSeen<T>(read: () => T, otherwise?: T): T | undefined {
   try {
     return read();
   } catch (error) {
-    if ((error as Error | undefined)?.name === 'GapError') return undefined;
+    // A plugin can have its own copy of the SDK, so that `instanceof` would fail.
+    const name = (error as Error | undefined)?.name;
+    if (name === 'GapError' || name === 'Undecided') return otherwise;
     throw error;
   }
 }

@@ -25,9 +25,8 @@ export default defineCheck({
     if (phase !== 'Bound' && phase !== 'Lost') return skip('was never Bound');
     const { volumeName: name } = claim.spec ?? {};
     // If the PersistentVolume cannot be read, only the phase shows the problem.
-    const [why] = ifSeen(() => [name ? problemOf(claim, get(PersistentVolume, { name })) : 'volumeName is empty']) ?? [
-      phase === 'Lost' ? 'its phase is Lost' : undefined,
-    ];
+    const byPhase = phase === 'Lost' ? 'its phase is Lost' : undefined;
+    const why = name ? ifSeen(() => problemOf(claim, get(PersistentVolume, { name })), byPhase) : 'volumeName is empty';
     if (!why && phase === 'Bound') return;
     const data = { volume: name || 'NAME', why: why ?? `its phase is Lost, although ${name} exists` };
     report('lost', data, {

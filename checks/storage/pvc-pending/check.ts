@@ -39,7 +39,7 @@ export default defineCheck({
     if (phase !== 'Pending') return cannotTell('its phase is neither Pending, Bound nor Lost');
     const name = storageClassOf(claim);
     const pods = derive(claimUsers).of(claim);
-    const [storageClass] = ifSeen(() => [name ? get(StorageClass, { name }) : undefined]) ?? [latestBinding];
+    const storageClass = name ? ifSeen(() => get(StorageClass, { name }), latestBinding) : undefined;
     const wait = waitOf(claim, storageClass, pods);
     if (!wait) return;
     const { why, since } = wait;
