@@ -45,15 +45,13 @@ export function prefetch<D extends AnyDocument, K>(
  * A team may not be allowed to read Nodes or other namespaces. With `ifSeen`, a check still reports what the namespace
  * alone proves.
  */
-export function ifSeen<T>(read: () => T): T | undefined;
-export function ifSeen<T>(read: () => T, otherwise: T): T;
-export function ifSeen<T>(read: () => T, otherwise?: T): T | undefined {
+export function ifSeen<T, O = undefined>(read: () => T, otherwise?: O): T | O {
   try {
     return read();
   } catch (error) {
     // A plugin can have its own copy of the SDK, so that `instanceof` would fail.
     const name = (error as Error | undefined)?.name;
-    if (name === 'GapError' || name === 'Undecided') return otherwise;
+    if (name === 'GapError' || name === 'Undecided') return otherwise as O;
     throw error;
   }
 }
