@@ -1,5 +1,6 @@
-import { X509Certificate } from 'node:crypto';
+import type { X509Certificate } from 'node:crypto';
 import { Malformed } from '../resources/malformed.ts';
+import { parseCertificates } from '../resources/pem-certificates.ts';
 import { defineDocument } from './document.ts';
 import { assertMachine, linesOfMachine, machinePods, type NodeMachineKey } from './node-machine.ts';
 import { objectIn } from './object-in.ts';
@@ -136,7 +137,7 @@ function answerOf(output: string): NodeSettings & { readonly machine: string } {
 
 /** During a rotation, the cluster has two authorities. Intermediate authorities follow the kubelet's certificate. */
 function certificateOf(pem: string, authorities: string | undefined): KubeletCertificate {
-  const [certificate, ...intermediates] = parseCertificates(pem);
+  const [certificate, ...intermediates] = requireCertificates(pem);
   const { subject, issuer } = certificate;
   const valuesOf = (field: string): readonly string[] =>
     subject.split(/\n| \+ /).flatMap(part => (part.startsWith(`${field}=`) ? part.slice(field.length + 1) : []));
@@ -145,7 +146,7 @@ function certificateOf(pem: string, authorities: string | undefined): KubeletCer
     name: valuesOf('CN')[0] ?? '',
     organization: groups.find(group => group === 'system:nodes') ?? groups[0] ?? '',
     issuer: issuer.replaceAll('\n', ', '),
-    ...(authorities && { isTrusted: isSigned(certificate, intermediates, parseCertificates(authorities)) }),
+    ...(authorities && { isTrusted: isSigned(certificate, intermediates, requireCertificates(authorities)) }),
   };
 }
 
@@ -159,11 +160,9 @@ function isSigned(
 }
 
 /** @throws Malformed */
-function parseCertificates(pem: string): readonly [X509Certificate, ...X509Certificate[]] {
-  const [first = '', ...others] = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
-  try {
-    return [new X509Certificate(first), ...others.map(block => new X509Certificate(block))];
-  } catch {
-    throw new Malformed('expected certificates of the kubelet and of the cluster');
-  }
+function requireCertificates(pem: string): readonly [X509Certificate, ...X509Certificate[]] {
+  const { certificates, isDamaged } = parseCertificates(pem);
+  const [first, ...others] = certificates;
+  if (!first || isDamaged) throw new Malformed('expected certificates of the kubelet and of the cluster');
+  return [first, ...others];
 }

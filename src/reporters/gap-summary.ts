@@ -6,6 +6,11 @@ import { joinGaps, textsOf } from './wording.ts';
 /** The most lines of a summary, with its heading. */
 export const maxLinesOfSummary = 10;
 
+const plainNames: Readonly<Record<string, string>> = {
+  Cluster: 'the version',
+  certificate: 'the certificate of the API server',
+};
+
 const some = (names: readonly string[], most = 5): string =>
   [...names.slice(0, most), ...(names.length > most ? [`${names.length - most} more`] : [])].join(', ');
 
@@ -23,10 +28,11 @@ export function summaryOfGaps(
 ): readonly string[] {
   const lacking = reads.filter(({ gaps }) => gaps.some(({ reason, key }) => reason === 'not-recorded' && !key));
   if (lacking.length === 0) return [];
+  // The id of a list ends in its kind. A document without a key, such as `certificate`, cannot be recorded in part.
+  const partial = lacking.filter(({ resource, count }) => count > 0 && /\/[A-Z]\w*$/.test(resource));
   const absent = lacking
-    .filter(({ count }) => count === 0)
-    .map(({ resource }) => resource.replace(/^Cluster$/, 'the version'));
-  const partial = lacking.filter(({ count }) => count > 0);
+    .filter(read => !partial.includes(read))
+    .map(({ resource }) => plainNames[resource] ?? resource);
   // The ids of the core group have the fewest parts and letters. Their kinds are the best known.
   const kindsOf = (ids: readonly string[]): string =>
     some(ids.toSorted((a, b) => a.lastIndexOf('/') - b.lastIndexOf('/')).map(id => id.slice(id.lastIndexOf('/') + 1)));

@@ -1,4 +1,5 @@
-import { X509Certificate } from 'node:crypto';
+import type { X509Certificate } from 'node:crypto';
+import { parseCertificates, timestampOf } from './pem-certificates.ts';
 
 /** When a certificate is valid. Times are RFC 3339. */
 export interface Validity {
@@ -15,13 +16,15 @@ const longestChain = 10;
  * damaged certificate. Never throws.
  */
 export function validityOfChain(pem: string): readonly Validity[] {
-  const blocks = pem.match(/-----BEGIN CERTIFICATE-----[^-]*(?:-----END CERTIFICATE-----)?/g) ?? [];
+  const { certificates, isDamaged } = parseCertificates(pem);
+  if (isDamaged) return [];
   try {
-    return chainOf(blocks.map(block => new X509Certificate(block))).map(({ validFrom, validTo }) => ({
+    return chainOf(certificates).map(({ validFrom, validTo }) => ({
       notBefore: timestampOf(validFrom),
       notAfter: timestampOf(validTo),
     }));
   } catch {
+    // A certificate can be parsed, and still have an invalid time or key.
     return [];
   }
 }
@@ -42,5 +45,3 @@ function chainOf([leaf, ...others]: readonly X509Certificate[]): readonly X509Ce
 
 const isSelfSigned = (certificate: X509Certificate): boolean =>
   certificate.subject === certificate.issuer && certificate.verify(certificate.publicKey);
-
-const timestampOf = (time: string): string => new Date(time).toISOString().replace('.000Z', 'Z');

@@ -1,6 +1,6 @@
-import { X509Certificate } from 'node:crypto';
 import { BlockList, isIP } from 'node:net';
 import { LineCounter, parseAllDocuments } from 'yaml';
+import { parseCertificates, timestampOf } from '../resources/pem-certificates.ts';
 import { latest } from './time.ts';
 
 /**
@@ -153,19 +153,10 @@ export interface Certificate {
  * https://pkg.go.dev/crypto/x509#CertPool.AppendCertsFromPEM
  */
 export function certificatesIn(base64: string): readonly Certificate[] {
-  const pem = Buffer.from(base64, 'base64').toString('latin1');
-  const blocks = pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
-  return blocks.flatMap(block => {
-    try {
-      const { subject, validTo } = new X509Certificate(block);
-      return {
-        subject: subject.replaceAll('\n', ', '),
-        notAfter: new Date(validTo).toISOString().replace('.000Z', 'Z'),
-      };
-    } catch {
-      return [];
-    }
-  });
+  const { certificates } = parseCertificates(Buffer.from(base64, 'base64').toString('latin1'));
+  return certificates
+    .filter(({ validTo }) => !Number.isNaN(Date.parse(validTo)))
+    .map(({ subject = '', validTo }) => ({ subject: subject.replaceAll('\n', ', '), notAfter: timestampOf(validTo) }));
 }
 
 /** The cluster and the user of the current context of a parsed kubeconfig. */

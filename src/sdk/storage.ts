@@ -23,23 +23,28 @@ export function claimsOf(pod: Pod): readonly ClaimedVolume[] {
 }
 
 /** A fact for `derive`: the live Pods that use a claim. */
-export function claimUsers({ list }: Reader<typeof Pod>): {
+export function claimUsers({ derive }: Reader<typeof Pod>): {
   readonly of: (claim: PersistentVolumeClaim) => readonly Pod[];
 } {
-  const byNamespace = new Map<string, ReadonlyMap<string, readonly { readonly pod: Pod }[]>>();
-  const usersIn = (namespace: string): ReadonlyMap<string, readonly { readonly pod: Pod }[]> => {
-    const pods = list(Pod, { namespace });
-    const users =
-      byNamespace.get(namespace) ??
-      groupBy(
-        pods.filter(isLive).flatMap(pod => claimsOf(pod).map(({ claim }) => ({ claim, pod }))),
-        ({ claim }) => claim,
-      );
-    byNamespace.set(namespace, users);
-    return users;
+  // Each namespace has a fact of its own, so that a gap in another namespace does not count.
+  const facts = new Map<string, ReturnType<typeof usersIn>>();
+  return {
+    of: ({ metadata: { namespace = '', name } }) => {
+      const fact = facts.get(namespace) ?? usersIn(namespace);
+      facts.set(namespace, fact);
+      return (derive(fact).get(name) ?? []).map(({ pod }) => pod);
+    },
   };
-  return { of: ({ metadata: { namespace = '', name } }) => (usersIn(namespace).get(name) ?? []).map(({ pod }) => pod) };
 }
+
+/** Creates a fact for `derive`: the live Pods of a namespace, by the names of their claims. */
+const usersIn =
+  (namespace: string) =>
+  ({ list }: Reader<typeof Pod>): ReadonlyMap<string, readonly { readonly pod: Pod }[]> => {
+    const pods = list(Pod, { namespace }).filter(isLive);
+    const uses = pods.flatMap(pod => claimsOf(pod).map(({ claim }) => ({ claim, pod })));
+    return groupBy(uses, ({ claim }) => claim);
+  };
 
 /** An object with a StorageClass: a claim, a claim template or a PersistentVolume. */
 interface OfStorageClass {

@@ -3,6 +3,7 @@ import { existsSync, linkSync, lstatSync, readdirSync, readFileSync, rmSync, sta
 import { join } from 'node:path';
 import t from 'tap';
 import { destinationOf, writeAtomically } from '../../src/files/write-atomically.ts';
+import { needs } from '../e2e/needs.ts';
 
 t.test('a file is replaced, and the temporary file of a killed run is removed', async t => {
   const folder = t.testdir({
@@ -78,7 +79,12 @@ t.test('a named pipe is written to and not replaced', async t => {
   t.same(readdirSync(folder), ['pipe']);
 });
 
-t.test('content is appended to an open file descriptor', { skip: !existsSync('/proc/self/fd') && 'no /proc' }, t => {
+t.test('content is appended to an open file descriptor', t => {
+  if (!existsSync('/proc/self/fd')) {
+    needs(t, '/proc');
+    t.end();
+    return;
+  }
   const folder = t.testdir({ 'out.txt': 'old\n' });
   // These links are like /dev/stdout. The test does not risk the real one.
   for (const descriptor of [1, 2, 3]) symlinkSync(`/proc/self/fd/${descriptor}`, join(folder, `fd${descriptor}`));

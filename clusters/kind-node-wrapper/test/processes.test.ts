@@ -21,12 +21,16 @@ for (const [way, list] of Object.entries(ways))
     t.ok(self?.began);
   });
 
-t.test('a zombie process is recognized', { skip: !existsSync('/proc') && 'needs /proc' }, async t => {
-  // The shell becomes a program that never asks about the child it has from the shell, which has not ended by then: a shell
-  // may ask about one that has.
-  const shell = spawn('sh', ['-c', 'sleep 2 & echo $!; exec sleep 600'], { stdio: ['ignore', 'pipe', 'ignore'] });
-  t.teardown(() => shell.kill('SIGKILL'));
-  const pid = Number(await new Promise(resolve => shell.stdout.once('data', resolve)));
-  for (const list of Object.values(ways))
-    await until(async () => (await list()).find(each => each.pid === pid)?.ended === true);
-});
+t.test(
+  'a zombie process is recognized',
+  { skip: !existsSync('/proc') && !process.env['CI'] && 'needs /proc' },
+  async t => {
+    // The shell becomes a program that never asks about the child it has from the shell, which has not ended by then: a shell
+    // may ask about one that has.
+    const shell = spawn('sh', ['-c', 'sleep 2 & echo $!; exec sleep 600'], { stdio: ['ignore', 'pipe', 'ignore'] });
+    t.teardown(() => shell.kill('SIGKILL'));
+    const pid = Number(await new Promise(resolve => shell.stdout.once('data', resolve)));
+    for (const list of Object.values(ways))
+      await until(async () => (await list()).find(each => each.pid === pid)?.ended === true);
+  },
+);

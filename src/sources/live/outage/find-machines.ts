@@ -1,10 +1,10 @@
 import { execFile } from 'node:child_process';
-import { X509Certificate } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { parseCertificates } from '../../../resources/pem-certificates.ts';
 import { isLoopback } from '../../../sdk/parsing.ts';
 import type { Connection } from '../connection.ts';
 
@@ -119,10 +119,12 @@ function publishes({ HostConfig, NetworkSettings }: InspectedContainer, server: 
  */
 export function isControlPlaneOf({ server, authority }: Target, folder = '/etc/kubernetes'): boolean {
   const textOf = (file: string): string => orEmpty(() => readFileSync(join(folder, file), 'utf8'));
-  const trusted = certificatesIn(orEmpty(() => authority?.()?.toString() ?? '')).map(one => one.fingerprint256);
-  if (!certificatesIn(textOf('pki/ca.crt')).some(one => trusted.includes(one.fingerprint256))) return false;
+  const fingerprintsIn = (pem: string): readonly string[] =>
+    parseCertificates(pem).certificates.map(({ fingerprint256 }) => fingerprint256);
+  const trusted = fingerprintsIn(orEmpty(() => authority?.()?.toString() ?? ''));
+  if (!fingerprintsIn(textOf('pki/ca.crt')).some(fingerprint => trusted.includes(fingerprint))) return false;
   const host = hostOf(new URL(server));
-  const [serving] = certificatesIn(textOf('pki/apiserver.crt'));
+  const [serving] = parseCertificates(textOf('pki/apiserver.crt')).certificates;
   // The API servers of many clusters have a certificate for the loopback address.
   const isNamed = !isLoopback(host) && (isIP(host) ? serving?.checkIP(host) : serving?.checkHost(host));
   const isUsed = ['admin.conf', 'controller-manager.conf', 'kubelet.conf'].some(
@@ -139,13 +141,3 @@ function orEmpty(read: () => string): string {
     return '';
   }
 }
-
-/** The certificates in a PEM text. A block that is not a certificate is left out. */
-export const certificatesIn = (text: string): readonly X509Certificate[] =>
-  (text.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).flatMap(block => {
-    try {
-      return new X509Certificate(block);
-    } catch {
-      return [];
-    }
-  });

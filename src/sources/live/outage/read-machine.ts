@@ -10,10 +10,11 @@ import {
 import { linesOfMachine } from '../../../documents/node-machine.ts';
 import { reasonOf } from '../../../errors.ts';
 import { Malformed } from '../../../resources/malformed.ts';
+import { parseCertificates } from '../../../resources/pem-certificates.ts';
 import { filesInFlags } from '../../../sdk/control-plane.ts';
 import { hostPathOf } from '../../../sdk/references.ts';
 import { type ContainerLogLine, endOf, parseLine, parseLog, problemsBefore, quoted } from './container-log.ts';
-import { certificatesIn, type Machine } from './find-machines.ts';
+import type { Machine } from './find-machines.ts';
 import { parseManifest } from './static-pod-manifest.ts';
 
 /** A script that prints sections. A section is a line with its name, then its lines with a space before each. */
@@ -225,7 +226,7 @@ async function readFiles(
 
 /** When a file of certificates became useless. In a chain, the first certificate counts. In a bundle of CAs, the latest. */
 function expiryOf(pem: string, now: number): string | undefined {
-  const certificates = certificatesIn(pem);
+  const { certificates } = parseCertificates(pem);
   const deciding = certificates[0]?.ca ? certificates : certificates.slice(0, 1);
   const end = Math.max(...deciding.map(({ validTo }) => Date.parse(validTo)));
   return Number.isFinite(end) && end < now ? `${new Date(end).toISOString().slice(0, 19)}Z` : undefined;
