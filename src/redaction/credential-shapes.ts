@@ -41,6 +41,8 @@ const prefixed: readonly Shape[] = [
   ['wandb_v1_', '\\w{40,4096}'],
   // Databases, logins, documents
   ['sb_secret_', '[\\w-]{20,4096}'],
+  ['SCRAM-SHA-256\\$', '\\d{1,8}:[\\w+/=$:]{40,4096}'],
+  ['md5', '[a-f\\d]{32}(?![\\w-])', 'at-word-start'],
   ['napi_', '[a-z\\d]{64}', 'at-word-start'],
   ['pcsk_', '\\w{40,4096}', 'at-word-start'],
   ['ory_(?:pat|at|rt|st|wak)_', '[\\w.-]{30,4096}', 'at-word-start'],

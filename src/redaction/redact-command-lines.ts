@@ -4,18 +4,22 @@ import { isNoCredential, redacted } from './credential-value.ts';
 
 /** Matches `curl -u user:password`. */
 const userAndPassword =
-  /(\s(?:-u|-U|--user|--proxy-user)(?:[ \t]{1,8}|=)["']?[^\s:"']{1,64}:)((?:[^\s"'\\]|\\(?!["'\\nrt])){1,256})/g;
+  /(\s(?:(?:-u|-U|--user|--proxy-user)(?:[ \t]{1,8}|=)|-u(?<=\bcurl\b[^|;&\n]{0,200}))["']?[^\s:"']{1,64}:)((?:[^\s"'\\]|\\(?!["'\\nrt])){1,256})/g;
+
+/** Matches `curl -u token:`. Some APIs take a token as the user, without a password. */
+const tokenAsUser = /(\s(?:-u|--user)[ \t]{1,8}["']?)([\w-]{20,256})(?=:["']?(?:\s|$))/g;
 
 /** Spaces between two words of a command, and a word that is not an option. */
 const [gap, word] = ['[ \\t]{1,8}', '[^\\s|;&<>-][^\\s|;&]{0,200}'];
 
 /** The programs that take a password after an option, by that option. */
 const programsByOption: Readonly<Record<string, string>> = {
-  '-p': 'login|mongo(?:sh|dump|restore|import|export)?|cqlsh|cypher-shell',
+  '-p': 'login|mongo(?:sh|dump|restore|import|export)?|cqlsh|cypher-shell|user(?:add|mod)',
   '-P': 'sqlcmd|bcp|ipmitool|mosquitto_[ps]ub|(?:un)?zip',
   '-a': 'redis-cli|valkey-cli',
   '-w': 'ldap[a-z]{3,12}',
-  '-[AX]': 'snmp[a-z]{3,8}',
+  '-[AXc]': 'snmp(?:walk|get|set|trap|bulk[a-z]{3,4}|getnext|table|status|inform)',
+  '-[kK]': 'openssl[ \\t]{1,8}(?:enc|aes[\\w-]{0,12})',
 };
 
 /** The texts before a password in other commands. */
@@ -24,7 +28,7 @@ const beginnings: readonly string[] = [
     ([option, programs]) => `\\b(?:${programs})\\b[^|;&\\n]{0,200}?[ \\t]${option}${gap}`,
   ),
   `\\bsshpass${gap}-p[ \\t]{0,8}`,
-  '\\b(?:mysql(?:admin|dump|sh)?|mariadb)\\b[^|;&\\n]{0,200}?[ \\t]-p(?=\\S)',
+  '\\b(?:mysql(?:admin|dump|sh)?|mariadb|7z[ar]?)\\b[^|;&\\n]{0,200}?[ \\t]-p(?=\\S)',
   // `htpasswd -b file user x`. With -n, there is no file.
   `\\bhtpasswd(?=[^|;&\\n]{0,40}[ \\t]-[a-zA-Z]{0,4}b)(?:${gap}-[a-zA-Z]{1,6}(?:${gap}\\d{1,2}\\b)?){1,6}(?:${gap}${word}){1,2}${gap}(?!>|<(?!redacted)|\\d>)`,
   `\\brabbitmqctl${gap}(?:add_user|change_password|authenticate_user)${gap}${word}${gap}`,
@@ -34,6 +38,16 @@ const beginnings: readonly string[] = [
   `\\blftp\\b[^|;&\\n]{0,200}?[ \\t]-u${gap}[^\\s,]{1,64},`,
   `[ \\t]-pass(?:in|out)?${gap}pass:`,
   `[ \\t]--certificate-key(?:${gap}|=)`,
+  `\\bvault${gap}(?:operator${gap})?unseal${gap}(?![-a-z]{1,24}\\b)`,
+  `\\bconsul\\b[^|;&\\n]{0,200}?[ \\t]-encrypt(?:${gap}|=)`,
+  `\\bredis-cli\\b[^|;&\\n]{0,200}?[ \\t](?:AUTH|auth)${gap}`,
+  `\\bSETUSER\\b[^|;&\\n]{0,200}?[ \\t]>`,
+  // `user:x` of etcdctl and HAProxy
+  `\\b(?:etcdctl\\b[^|;&\\n]{0,200}?user${gap}add|stats${gap}auth)${gap}[^\\s:]{1,64}:`,
+  // The shell of MongoDB, snmpd.conf, Erlang
+  `\\.auth\\(["'][^"'\\n]{1,64}["'], ?(?=["'])`,
+  `\\br[ow]community6?${gap}`,
+  'ERLANG_COOKIE(?:=|: )',
   // SQL, Laravel, Neo4j
   `\\b(?:identified|IDENTIFIED)${gap}(?:(?:with|WITH)${gap}\\S{1,64}${gap})?(?:by|BY)${gap}`,
   '\\bAPP_KEY(?:=|: )base64:',
@@ -66,7 +80,7 @@ const pipedPassword =
 
 /** Can `redactCommandLines` find something in the text? Tells most texts apart quickly. */
 export const hasShortOption = (text: string): boolean =>
-  /\s-(?:[a-zA-Z]{0,4}b|[upPaAXUw]|-user|-proxy-user|-password-stdin|-certificate-key)|\bmc[ \t]|identified|IDENTIFIED|APP_KEY|NEO4J_AUTH|rabbitmqctl|sqlplus|jdbc:oracle|chpasswd|:(?:\*|[56]43\d):/.test(
+  /\s-(?:[a-zA-Z]{0,4}b|[upPaAXUwckK]|encrypt|-user|-proxy-user|-password-stdin|-certificate-key)|\bmc[ \t]|identified|IDENTIFIED|APP_KEY|NEO4J_AUTH|unseal|redis-cli|SETUSER|etcdctl|stats[ \t]|\.auth\(|r[ow]community|ERLANG_COOKIE|rabbitmqctl|sqlplus|jdbc:oracle|chpasswd|:(?:\*|[56]43\d):/.test(
     text,
   );
 
@@ -76,6 +90,7 @@ export const redactCommandLines = (text: string): string =>
     .replace(userAndPassword, (match, before: string, password: string) =>
       isNoCredential(password) ? match : before + redacted,
     )
+    .replace(tokenAsUser, redactPassword)
     .replace(passwordInCommand, redactPassword)
     .replace(oracleLogin, redactPassword)
     .replace(changedPassword, redactPassword)
