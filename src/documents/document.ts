@@ -106,7 +106,10 @@ export interface Document<Id extends string, Key, T> {
 }
 
 /** Ends the examination of the subject as inconclusive. `detail` says what was not seen. */
-export type Unseen = (reason: 'truncated' | 'malformed' | 'masked' | 'not-recorded', detail: string) => never;
+export type Unseen = (
+  reason: 'truncated' | 'malformed' | 'masked' | 'not-recorded' | 'not-allowed',
+  detail: string,
+) => never;
 
 export type AnyDocument = Document<string, any, any>;
 

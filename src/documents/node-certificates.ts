@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { Malformed } from '../resources/malformed.ts';
-import { defineDocument } from './document.ts';
+import { defineDocument, type Unseen } from './document.ts';
 import { assertMachine, linesOfMachine, machinePods, type NodeMachineKey } from './node-machine.ts';
 import { objectIn } from './object-in.ts';
 
@@ -15,12 +15,17 @@ export interface NodeCertificate {
   readonly isAuthority: boolean;
 }
 
+export type FoundCertificates = readonly NodeCertificate[] & {
+  /** Only a privileged Pod could read the machine, and the user does not allow such Pods. Reading an item is a gap. */
+  readonly needsPrivilegedPods?: true;
+};
+
 /**
  * The certificates that kubeadm creates on a control plane Node, and the client certificates in its kubeconfigs. The
  * same folders and files contain private keys. Only certificates leave the machine.
  * https://kubernetes.io/docs/setup/best-practices/certificates/
  */
-export const NodeCertificates = defineDocument<NodeMachineKey, readonly NodeCertificate[]>()({
+export const NodeCertificates = defineDocument<NodeMachineKey, FoundCertificates>()({
   id: 'node/certificates',
   capability: 'node-access',
   format: 'json',
@@ -32,7 +37,9 @@ export const NodeCertificates = defineDocument<NodeMachineKey, readonly NodeCert
   budget: 100,
   name: ({ node }) => node,
   command: ({ node, providerID }) => ({ node, providerID, script, answer: answerOf }),
-  decode: ({ json }, unseen, key) => {
+  answers: ({ status }) => status === 403,
+  decode: ({ json, status }, unseen, key) => {
+    if (status !== 200) return outOfReach(unseen);
     const { machine, certificates } = objectIn(json) as ReturnType<typeof answerOf>;
     assertMachine(machine, key);
     if (!Array.isArray(certificates)) return unseen('malformed', 'expected a list of certificates');
@@ -42,6 +49,13 @@ export const NodeCertificates = defineDocument<NodeMachineKey, readonly NodeCert
     return certificates;
   },
 });
+
+/** The list is not empty, so that a check that ignores `needsPrivilegedPods` cannot pass. */
+const outOfReach = (unseen: Unseen): FoundCertificates =>
+  Object.defineProperties<FoundCertificates>([], {
+    needsPrivilegedPods: { value: true },
+    0: { get: () => unseen('not-allowed', 'can only be read with --allow privileged-pods') },
+  });
 
 /** Prints the id of the machine, then a line `<file> <base64>` for each certificate, then `end`. */
 const script = `

@@ -86,3 +86,10 @@ t.test('invalid certificates, truncated output and output of another machine are
     Malformed,
   );
 });
+
+t.test('a machine that needs a privileged Pod is a gap for a check that reads its certificates anyway', async t => {
+  const certificates = NodeCertificates.decode({ status: 403, text: '' }, unseen, key);
+  t.equal(certificates.needsPrivilegedPods, true);
+  t.throws(() => certificates.some(({ isAuthority }) => isAuthority), /not-allowed/);
+  t.throws(() => [...certificates], /not-allowed/);
+});

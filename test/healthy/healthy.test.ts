@@ -16,6 +16,7 @@ import { answerOfNode } from './answers-of-nodes.ts';
 import { isFound, isHealthy } from './assertions.ts';
 import { ClusterBuilder } from './cluster-builder.ts';
 import type { ClusterKind, Fault } from './kind.ts';
+import { idleAutoMode } from './kinds/eks.ts';
 import { kinds } from './kinds/index.ts';
 
 const version = 'v1.34.3';
@@ -108,6 +109,10 @@ t.test('an empty Node that an autoscaler removes gives no finding', async t => {
     isHealthy(t, 'all', result);
     t.same(findingsOf(result), before, key);
   }
+});
+
+t.test('EKS Auto Mode is healthy without Nodes', async t => {
+  isHealthy(t, 'all', await examine({ ...(kinds['eks'] as ClusterKind), build: idleAutoMode }, 'all'));
 });
 
 t.test('outside of kubeadm, a run that may read Nodes, metrics and etcd decides every check', async t => {

@@ -17,7 +17,10 @@ t.test('the gaps of a recording with few lists take ten lines and name one comma
   };
   const summary = await linesOfGaps(false);
   t.ok(summary.length <= 10);
-  t.notOk(summary.some(line => line.includes('recorded in part')), 'a document is recorded in full or not at all');
+  t.notOk(
+    summary.some(line => line.includes('recorded in part')),
+    'a document is recorded in full or not at all',
+  );
   t.same(
     summary.filter(line => /kubectl |kubefault /.test(line)),
     ['  record everything: kubefault snapshot create cluster.tar.gz'],

@@ -1,6 +1,6 @@
 import { NodeCertificates } from 'kubefault/documents';
 import { Node } from 'kubefault/resources';
-import { defineCheck, isControlPlaneNode, machineOf, whyNoScriptRunsOn } from 'kubefault/sdk';
+import { defineCheck, isControlPlaneNode, machineOf, needsPrivilegedPods, whyNoScriptRunsOn } from 'kubefault/sdk';
 
 const hour = 3_600_000;
 
@@ -43,6 +43,7 @@ export default defineCheck({
     const key = machineOf(node);
     if (!key) return cannotTell('does not report its machineID or bootID');
     const certificates = read(NodeCertificates, key);
+    if (certificates.needsPrivilegedPods) return skip(needsPrivilegedPods);
     if (certificates.length === 0) return skip('has no certificates in the paths of kubeadm');
     for (const { file, subject, ends, isAuthority } of certificates) {
       /** Does the certificate expire within this many milliseconds? */

@@ -41,13 +41,8 @@ export default defineContract(check, {
     ],
     'fail-client-certificate-expired': [{ on: 'Node kind-control-plane', message: 'ended' }],
   },
-  notApplicable: ['na-without-shell', 'na-worker', 'na-being-deleted', 'na-none-there'],
-  inconclusive: [
-    'inconclusive-not-read',
-    'inconclusive-other-machine',
-
-    'inconclusive-machine-unknown',
-  ],
+  notApplicable: ['na-without-shell', 'na-worker', 'na-being-deleted', 'na-none-there', 'na-not-allowed'],
+  inconclusive: ['inconclusive-not-read', 'inconclusive-other-machine', 'inconclusive-machine-unknown'],
   healthyWithout: {
     'Node metadata.labels': 'a Node without the label is not a control plane Node',
     'Document json.certificates[]': 'the list is complete: a certificate that is not listed is not on the Node',

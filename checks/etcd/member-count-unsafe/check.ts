@@ -2,7 +2,7 @@ import { Cluster, ConfigMap, Node, Pod } from 'kubefault/resources';
 import { defineCheck, externalEtcd, groupBy, isLive, plural, staticComponents, toRef } from 'kubefault/sdk';
 
 export default defineCheck({
-  version: 1,
+  version: 2,
   title: 'Every etcd keeps its quorum if one member fails',
   severity: 'medium',
   profile: 'platform',
@@ -30,6 +30,7 @@ export default defineCheck({
     const pods = (derive(staticComponents).get('etcd') ?? []).filter(isLive);
     const external = pods.length === 0 ? externalEtcd({ get }) : [];
     if (pods.length === 0 && external.length === 0) return skip('does not show the members of its etcd');
+    if (external.length === 1) return skip('has one endpoint of an external etcd, which can be a load balancer');
     const nodes = list(Node);
     const isForTests = nodes.length === 1 || nodes.some(({ spec }) => spec?.providerID?.startsWith('kind://'));
     // kOps runs a second etcd for Events. Its Pods have another value of the label `k8s-app`.

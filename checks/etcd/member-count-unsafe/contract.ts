@@ -21,7 +21,7 @@ export default defineContract(check, {
     ],
     'fail-external': [{ on, message: 'tooFew' }],
   },
-  notApplicable: ['na-members-unknown'],
+  notApplicable: ['na-members-unknown', 'na-external-behind-load-balancer'],
   healthyWithout: {
     'Pod metadata.annotations.**': 'only the mirror annotation marks a static Pod',
     'ConfigMap data.**': 'the endpoints of an external etcd are known only from kubeadm-config',

@@ -1,6 +1,8 @@
-import { Cluster, Node, Pod } from 'kubefault/resources';
+import { APIService, Cluster, Node, Pod } from 'kubefault/resources';
 import { defineCheck, isControlPlaneNode, later, notWaiting, plural, toRef } from 'kubefault/sdk';
-import { countReasons, isMadeOnDemand, refusalOf } from './facts.ts';
+import { countReasons, hasAutoMode, isMadeOnDemand, refusalOf } from './facts.ts';
+
+const onDemand = 'gets new Nodes when Pods need them';
 
 export default defineCheck({
   version: 3,
@@ -11,7 +13,7 @@ export default defineCheck({
   reference: 'https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/',
   subject: Cluster,
   reads: [Node],
-  enriches: [Pod],
+  enriches: [APIService, Pod],
   options: {
     minSchedulable: { description: 'Minimum number of schedulable Nodes', type: 'integer', minimum: 1, default: 1 },
     ignoreTaints: {
@@ -46,10 +48,10 @@ export default defineCheck({
     const nodes = list(Node);
     const refusing = nodes.flatMap(node => refusalOf(node, options.ignoreTaints) ?? []);
     const open = nodes.length - refusing.length;
-    if (nodes.length === 0) return report('noNode', {});
+    if (nodes.length === 0)
+      return report('noNode', {}, { unless: reader => (hasAutoMode(reader) ? onDemand : undefined) });
     if (open >= options.minSchedulable) return;
-    if (refusing.length === nodes.length && refusing.every(isMadeOnDemand))
-      return skip('gets new Nodes when Pods need them');
+    if (refusing.length === nodes.length && refusing.every(isMadeOnDemand)) return skip(onDemand);
     const reasons = countReasons(refusing) || 'no other Node exists';
     // The problem began when the last of these Nodes became unschedulable.
     const since = refusing.length > 0 ? later(...refusing.map(({ since }) => since)) : undefined;

@@ -38,6 +38,7 @@ export default defineContract(check, {
     'fail-other-value': [{ on, message: 'none' }],
     'fail-cordon-is-never-tolerated': [{ on, message: 'none' }],
     'fail-no-node': [{ on, message: 'noNode', text: 'has no Node' }],
+    'fail-no-node-for-karpenter': [{ on, message: 'noNode' }],
     'fail-too-few': [{ on, message: 'tooFew', text: 'has only 1 of 2 required schedulable Nodes: 1 cordoned' }],
     'fail-too-few-at-all': [{ on, message: 'tooFew' }],
     'fail-all-workers-tainted': [{ on: 'Cluster cluster', message: 'none' }],
@@ -64,5 +65,5 @@ export default defineContract(check, {
     'Node spec.taints.**': 'a Node without the taint accepts Pods',
     'Node spec.unschedulable': 'a Node that is not cordoned accepts Pods',
   },
-  notApplicable: ['na-only-fargate', 'na-only-system-pool-of-karpenter'],
+  notApplicable: ['na-only-fargate', 'na-only-system-pool-of-karpenter', 'na-auto-mode-without-nodes'],
 });

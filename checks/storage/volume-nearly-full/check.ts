@@ -1,6 +1,15 @@
 import { KubeletStatsSummary } from 'kubefault/documents';
-import { PersistentVolumeClaim, Pod, StorageClass } from 'kubefault/resources';
-import { claimsOf, claimUsers, defineCheck, formatBytes, shortageOf, storageClassOf } from 'kubefault/sdk';
+import { Node, PersistentVolumeClaim, Pod, StorageClass } from 'kubefault/resources';
+import {
+  claimsOf,
+  claimUsers,
+  defineCheck,
+  formatBytes,
+  ifSeen,
+  isVirtualNode,
+  shortageOf,
+  storageClassOf,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -11,7 +20,7 @@ export default defineCheck({
   reference: 'https://kubernetes.io/docs/concepts/storage/persistent-volumes/#expanding-persistent-volumes-claims',
   subject: PersistentVolumeClaim,
   ignores: ['being-deleted'],
-  reads: [Pod],
+  reads: [Node, Pod],
   documents: [KubeletStatsSummary],
   enriches: [StorageClass],
   options: {
@@ -27,14 +36,19 @@ export default defineCheck({
   },
   repair: 'kubectl edit {object}  # raise spec.resources.requests.storage, which needs allowVolumeExpansion',
 
-  examine(claim, { cannotTell, derive, options, read, report, skip }) {
+  examine(claim, { cannotTell, derive, get, options, read, report, skip }) {
     const { name, namespace = '' } = claim.metadata;
     if (claim.spec?.volumeMode === 'Block') return skip('is a block device without a filesystem');
-    const pod = derive(claimUsers)
+    const running = derive(claimUsers)
       .of(claim)
-      .find(({ status }) => status?.phase === 'Running');
+      .filter(({ spec, status }) => status?.phase === 'Running' && spec?.nodeName !== undefined);
+    if (running.length === 0) return skip('is not used by a running Pod');
+    const pod = running.find(({ spec }) => {
+      const host = ifSeen(() => get(Node, { name: spec?.nodeName ?? '' }));
+      return !host || !isVirtualNode(host);
+    });
     const node = pod?.spec?.nodeName;
-    if (!pod || node === undefined) return skip('is not used by a running Pod');
+    if (!pod || node === undefined) return skip('is mounted only on virtual Nodes, which report no sizes');
     const { pods = [] } = read(KubeletStatsSummary, { node });
     const volumes = pods.flatMap(({ volume = [] }) => volume);
     const found = volumes.find(({ pvcRef }) => pvcRef?.name === name && pvcRef.namespace === namespace);

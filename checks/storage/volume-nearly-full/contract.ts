@@ -14,9 +14,10 @@ export default defineContract(check, {
         evidence: ['StorageClass standard allows volume expansion'],
       },
     ],
+    'fail-shared-with-virtual-node': [{ on, message: 'bytes' }],
     'fail-inodes': [{ on, message: 'inodes', text: 'is low on inodes: 49999 of 1000000 are free' }],
   },
-  notApplicable: ['na-block-device', 'na-not-used', 'na-pod-not-started', 'na-host-path'],
+  notApplicable: ['na-block-device', 'na-not-used', 'na-pod-not-started', 'na-host-path', 'na-virtual-nodes'],
   inconclusive: ['inconclusive-no-size', 'inconclusive-no-free-space'],
   healthyWithout: {
     'Pod spec.**': 'a claim that no Pod uses is not mounted',

@@ -1,6 +1,6 @@
 import { ContainerMetrics } from 'kubefault/documents';
-import { Pod } from 'kubefault/resources';
-import { condition, defineCheck, lastingContainers } from 'kubefault/sdk';
+import { Node, Pod } from 'kubefault/resources';
+import { condition, defineCheck, distributionOf, ifSeen, lastingContainers } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -12,6 +12,7 @@ export default defineCheck({
     'https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#how-pods-with-resource-limits-are-run',
   subject: Pod,
   ignores: ['finished', 'being-deleted'],
+  reads: [Node],
   documents: [ContainerMetrics],
   options: {
     maxThrottledRatio: {
@@ -28,12 +29,15 @@ export default defineCheck({
   },
   repair: 'kubectl set resources {object} -c {container} --limits=cpu=VALUE  # or configure fewer threads',
 
-  examine(pod, { cannotTell, options, read, report, skip }) {
+  examine(pod, { cannotTell, get, options, read, report, skip }) {
     const { nodeName } = pod.spec ?? {};
     const limited = lastingContainers(pod.spec).filter(({ resources }) => resources?.limits?.['cpu']);
     if (limited.length === 0) return skip('has no CPU limit');
     if (nodeName === undefined || condition(pod, 'ContainersReady') === undefined) return skip('is not running yet');
-    const metrics = read(ContainerMetrics, { node: nodeName });
+    const node = ifSeen(() => get(Node, { name: nodeName }));
+    const { isVirtual, lacksKubelet } = node ? distributionOf(node) : {};
+    const metrics = lacksKubelet ? [] : read(ContainerMetrics, { node: nodeName });
+    if (metrics.length === 0 && isVirtual) return skip('runs on a virtual Node that reports no CPU throttling');
     if (metrics.length === 0) return cannotTell('its kubelet reports no CPU throttling metrics');
     const { name, namespace } = pod.metadata;
     for (const { name: container = '', resources } of limited) {

@@ -13,9 +13,17 @@ export default defineContract(check, {
         text: 'container cart is throttled by its CPU limit of 100m in 26 % of its CFS periods',
       },
     ],
+    'fail-on-fargate': [{ on, message: 'throttled' }],
     'fail-native-sidecar': [{ on: 'Pod shop/cart-1', message: 'throttled' }],
   },
-  notApplicable: ['na-no-limit', 'na-not-started', 'na-finished', 'na-no-node-name'],
+  notApplicable: [
+    'na-no-limit',
+    'na-not-started',
+    'na-finished',
+    'na-no-node-name',
+    'na-virtual-kubelet',
+    'na-fargate-without-counters',
+  ],
   inconclusive: ['inconclusive-no-counters'],
   healthyWithout: {
     'Pod spec.initContainers.**': 'a Pod need not have a native sidecar with a limit',

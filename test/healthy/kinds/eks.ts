@@ -94,3 +94,15 @@ export const eksFargate: ClusterKind = {
   // Fargate has neither kube-proxy nor a CNI agent.
   faults: { dns: brokenDns(), scheduler: silentScheduler(), node: lostNode(fargate) },
 };
+
+/** Auto Mode removes the last Node if no Pod needs it. Cluster DNS, kube-proxy and the CNI agent are part of each Node. */
+export function idleAutoMode(cluster: ClusterBuilder): void {
+  for (const group of ['eks.amazonaws.com', 'karpenter.sh'])
+    cluster.add(
+      'apiregistration.k8s.io/v1',
+      'APIService',
+      { name: `v1.${group}` },
+      { spec: { group, version: 'v1' }, status: { conditions: [{ type: 'Available', status: 'True' }] } },
+    );
+  leaders(cluster, 'ip-172-16-1-1.eu-central-1.compute.internal');
+}
