@@ -3,8 +3,8 @@ import { posix } from 'node:path';
 import { groupBy } from '../../group-by.ts';
 import type { Sink } from '../archive/tar.ts';
 import { containerNamesOf } from '../raw-object.ts';
-import { initialNamespaces } from './coverage.ts';
 import { PodLogFile } from './logs.ts';
+import { initialNamespaces } from './namespaces-in-paths.ts';
 import { joined, namespacesOf, type RecordedList, type RecordedLists, showsOnly } from './recorded-lists.ts';
 import { findRoot, isDataFile, type RecordingFiles } from './recording-files.ts';
 

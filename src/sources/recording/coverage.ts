@@ -6,6 +6,7 @@ import type { Gap } from '../../results/gap.ts';
 import { nameOfList } from '../live/list-path.ts';
 import { isOf, type RawObject } from '../raw-object.ts';
 import { type MissingObjects, missingObjects } from './missing-objects.ts';
+import { namespacesInPaths } from './namespaces-in-paths.ts';
 import { isListOf, namespacesOf, type RecordedList } from './recorded-lists.ts';
 
 /** How much of one resource was recorded. */
@@ -16,12 +17,6 @@ export interface Coverage {
   /** If the resource is incomplete: what is missing, and how to record it. */
   readonly gap: Pick<Gap, 'detail' | 'remedy'>;
 }
-
-/**
- * Every cluster has these namespaces.
- * https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/#initial-namespaces
- */
-export const initialNamespaces = ['default', 'kube-system', 'kube-public', 'kube-node-lease'] as const;
 
 /**
  * Describes why the recording of a resource is incomplete. If the resource was recorded for some namespaces only,
@@ -96,6 +91,7 @@ function coverageOfUnscoped(lists: readonly RecordedList[]): (resource: AnyResou
     resource => lacksObjects([], missingOf(resource)) && lists.some(list => isEmptyListOf(resource, list)),
   );
   const hasKubelets = haveNodesKubelets(lists);
+  const namespacesInPath = namespacesInPaths(lists);
 
   return resource => {
     const missing = missingOf(resource);
@@ -111,7 +107,9 @@ function coverageOfUnscoped(lists: readonly RecordedList[]): (resource: AnyResou
       const areElsewhere = isInSeveralNamespaces || missing.some(({ namespace }) => !shown.has(namespace ?? ''));
       return shown.size === 0 || !areElsewhere;
     };
-    const answers = answersFor(resource, lists, areEmptyListsTrue);
+    const isTrusted = (emptyList: RecordedList): boolean =>
+      areEmptyListsTrue && !(resource.namespaced && namespacesInPath(emptyList).length > 0);
+    const answers = answersFor(resource, lists, isTrusted);
     const namespaces = completeNamespacesIn(answers, missing);
     return {
       isComplete: answers.some(isOfAllNamespaces),
@@ -142,12 +140,12 @@ function haveNodesKubelets(lists: readonly RecordedList[]): boolean {
 function answersFor(
   resource: AnyResource,
   lists: readonly RecordedList[],
-  areEmptyListsTrue: boolean,
+  isTrusted: (emptyList: RecordedList) => boolean,
 ): readonly (readonly RawObject[])[] {
   const hasFlawedPage = lists.some(({ flaw, itemType }) => flaw && itemType && isOf(resource, itemType));
   return lists
     .filter(list => {
-      if (!isListOf(resource, list)) return areEmptyListsTrue && isEmptyListOf(resource, list);
+      if (!isListOf(resource, list)) return isEmptyListOf(resource, list) && isTrusted(list);
       // The last page of a long list looks like a complete list. Only the pages before it have a flaw.
       const canBeLastPage = hasFlawedPage && list.itemType !== undefined;
       return !canBeLastPage;

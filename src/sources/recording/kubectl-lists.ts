@@ -3,7 +3,7 @@ import { DumpFolder, withDumpsInText } from './cluster-info-dump.ts';
 import { absentResources, coverageOfLists } from './coverage.ts';
 import { latestState } from './latest-state.ts';
 import type { PodLogFile } from './logs.ts';
-import { joined, RecordedLists } from './recorded-lists.ts';
+import { joined, noteOnFiles, RecordedLists } from './recorded-lists.ts';
 import { isDataFile, type RecordingFiles, textSink } from './recording-files.ts';
 import type { Recording } from './recording-source.ts';
 
@@ -60,7 +60,7 @@ export async function readKubectlLists(files: RecordingFiles): Promise<Recording
   const coverageOf = coverageOfLists(lists);
   const absent = absentResources(lists, coverageOf);
   const notes = [...new Set(dumps.flatMap(dump => dump.notes)), ...notesOnTimes, ...recorded.notes];
-  if (skippedFiles.length > 0) notes.push(`Skipped because of their file names: ${joined(skippedFiles)}.`);
+  notes.push(...noteOnFiles('Skipped because of their file names:', skippedFiles));
   if (absent.length > 0)
     notes.push(`Empty lists are trusted, even if kubectl was forbidden: there are no ${joined(absent.toSorted())}.`);
   const logs: readonly ReadonlyMap<string, PodLogFile>[] = [

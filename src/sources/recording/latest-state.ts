@@ -13,7 +13,7 @@ import { isFromCluster, manifestsAmong } from './manifests.ts';
 import { resourceVersionOf, versionNumberOf } from './object-times.ts';
 import { outdatedFiles } from './outdated-files.ts';
 import { isWhole, type ListAnswer, overlapsIn } from './overlaps.ts';
-import { joined, type RecordedList } from './recorded-lists.ts';
+import { noteOnFiles, type RecordedList } from './recorded-lists.ts';
 
 export interface LatestState {
   readonly lists: readonly RecordedList[];
@@ -46,24 +46,21 @@ export function latestState(path: string, all: readonly RecordedList[]): LatestS
   const repeated = new Set(singles.flatMap(([whole, single]) => repeatedIn(whole, single)));
 
   const current = recorded.filter(({ file }) => !isOutdated(file));
-  const noteOn = (text: string, lists: readonly RecordedList[]): readonly string[] =>
-    lists.length > 0 ? [`${text} ${joined([...new Set(lists.map(({ file }) => file))].toSorted())}.`] : [];
   return {
     lists: current.map(list => without(list, object => gone.has(object) || repeated.has(object))),
     isOutdated,
     notes: [
-      ...noteOn('Manifests do not show what exists in the cluster, and were skipped:', [...manifests]),
-      ...noteOn(
-        'Skipped, because other files are newer:',
-        recorded.filter(({ file }) => isOutdated(file)),
-      ),
-      ...noteOn(
+      ...noteOnFiles('Manifests do not show what exists in the cluster, and were skipped:', [...manifests].map(fileOf)),
+      ...noteOnFiles('Skipped, because other files are newer:', recorded.map(fileOf).filter(isOutdated)),
+      ...noteOnFiles(
         'Objects that a newer list no longer has were skipped in',
-        current.filter(({ objects }) => objects.some(object => gone.has(object))),
+        current.filter(({ objects }) => objects.some(object => gone.has(object))).map(fileOf),
       ),
     ],
   };
 }
+
+const fileOf = ({ file }: RecordedList): string => file;
 
 /** Removes objects from a list. A list that becomes empty must not count as the empty List of its file name. */
 function without(list: RecordedList, isRemoved: (object: RawObject) => boolean): RecordedList {

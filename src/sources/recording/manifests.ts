@@ -4,13 +4,13 @@ import type { RecordedList } from './recorded-lists.ts';
 /** Has the API server given this object a uid or a resourceVersion? */
 const hasIdentity = ({ metadata }: RawObject): boolean => Boolean(metadata?.uid || metadata?.resourceVersion);
 
-/** Has a value anything but empty texts and zeros? `kubectl create --dry-run` writes a status without content. */
+/** Does a value hold more than empty texts and zeros? `kubectl create --dry-run` writes a status without content. */
 const hasContent = (value: unknown, depth = 0): boolean =>
   typeof value === 'object' && value !== null
     ? depth > 10 || Object.values(value).some(field => hasContent(field, depth + 1))
     : Boolean(value);
 
-/** Has an object a field that only a cluster fills in? Manifests from Git, Helm and kustomize have no such field. */
+/** Does an object have a field that only a cluster fills in? Manifests from Git, Helm and kustomize have no such field. */
 export const isFromCluster = (object: RawObject): boolean =>
   hasIdentity(object) ||
   [object.metadata?.creationTimestamp, object.metadata?.ownerReferences, object['status']].some(field =>
@@ -23,10 +23,11 @@ export const isFromCluster = (object: RawObject): boolean =>
  */
 export function manifestsAmong(lists: readonly RecordedList[]): ReadonlySet<RecordedList> {
   if (!lists.some(({ objects }) => objects.some(hasIdentity))) return new Set();
+  // Some projects ship their manifests as a ConfigMapList or a RoleList. Such a list has no resourceVersion.
   return new Set(
     lists.filter(
-      ({ objects, itemType, resourceVersion }) =>
-        itemType === undefined && resourceVersion === undefined && objects.length > 0 && !objects.some(isFromCluster),
+      ({ objects, scope, resourceVersion }) =>
+        !scope && !resourceVersion && objects.length > 0 && !objects.some(isFromCluster),
     ),
   );
 }

@@ -2,9 +2,10 @@ import { posix } from 'node:path';
 import { failure } from '../../errors.ts';
 import { Namespace, Node } from '../../resources/index.ts';
 import { isOf } from '../raw-object.ts';
-import { describeGap, initialNamespaces } from './coverage.ts';
+import { describeGap } from './coverage.ts';
 import { latestState } from './latest-state.ts';
 import { ContainerLogFile } from './logs.ts';
+import { initialNamespaces } from './namespaces-in-paths.ts';
 import { isListOf, joined, type RecordedList, RecordedLists, showsOnly } from './recorded-lists.ts';
 import type { RecordingFiles } from './recording-files.ts';
 import type { Recording } from './recording-source.ts';
@@ -43,7 +44,7 @@ export async function readMustGather(files: RecordingFiles): Promise<Recording |
   const currentLogs = new Map(logs.filter(({ file }) => !isOutdated(file)).map(({ key, log }) => [key, log]));
   const gathered = new Set(lists.flatMap(list => namespaceOf(list) ?? []));
   const objects = lists.flatMap(list => list.objects);
-  /** Nodes and Namespaces have a file each. If such a file has no object, the others are not all. */
+  /** Nodes and Namespaces have a file each. If such a file has no object, their list is incomplete. */
   const areAllRead = (plural: string): boolean =>
     !recorded.filesNotRead.some(file => file.includes(`cluster-scoped-resources/core/${plural}/`));
   const namespaces = objects.filter(object => isOf(Namespace, object)).map(({ metadata }) => String(metadata?.name));

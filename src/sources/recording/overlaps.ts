@@ -3,7 +3,8 @@ import { groupBy } from '../../group-by.ts';
 import { builtinResources } from '../../resources/builtin-resources.ts';
 import { apiVersionOf, kindOf } from '../../resources/resource.ts';
 import type { RawObject } from '../raw-object.ts';
-import { initialNamespaces, isEmptyListOf } from './coverage.ts';
+import { isEmptyListOf } from './coverage.ts';
+import { type NamespacesInPath, namespacesInPaths } from './namespaces-in-paths.ts';
 import { type ListScope, namespacesOf, type RecordedList } from './recorded-lists.ts';
 
 /** The objects of one kind in a recorded list. */
@@ -75,17 +76,19 @@ function scopeOf(
     return shown.size === 0 || namespacesOf(list.objects).size > 1 ? 'all' : shown;
   }
   if (builtinResources.some(({ id, namespaced }) => id === type && !namespaced)) return 'all';
+  const named = folders.namespacesInPath(list);
+  if (named.length === 1) return new Set(named);
   // An empty list was probably made in the same way as the lists beside it, unless each namespace has its own file.
-  return neighbours.some(neighbour => folders.isNamedForNamespace(neighbour)) ? nowhere : folders.scopeOf(list);
+  return neighbours.some(other => folders.namespacesInPath(other).length > 0) ? nowhere : folders.scopeOf(list);
 }
 
 /** Knows what the complete lists of each folder show. */
 class Folders {
+  readonly namespacesInPath: NamespacesInPath;
   readonly #scopes = new Map<string, ListScope>();
-  readonly #namespaces: ReadonlySet<string>;
 
   constructor(lists: readonly RecordedList[]) {
-    this.#namespaces = new Set([...initialNamespaces, ...lists.flatMap(({ objects }) => [...namespacesOf(objects)])]);
+    this.namespacesInPath = namespacesInPaths(lists);
     const ofKubectlGet = lists.filter(({ isComplete, scope }) => isComplete && !scope);
     for (const [folder, inFolder] of groupBy(ofKubectlGet, folderOf)) {
       const shown = inFolder.map(({ objects }) => namespacesOf(objects));
@@ -99,14 +102,6 @@ class Folders {
   scopeOf(list: RecordedList): ListScope {
     return this.#scopes.get(folderOf(list)) ?? nowhere;
   }
-
-  /** True for `shop-jobs.json`. */
-  isNamedForNamespace({ file }: RecordedList): boolean {
-    const words = posix.basename(file).split(/[^a-z0-9]+/);
-    return words.some((_, start) =>
-      words.some((_, end) => this.#namespaces.has(words.slice(start, end + 1).join('-'))),
-    );
-  }
 }
 
 interface Indexed extends ListAnswer {
@@ -115,7 +110,7 @@ interface Indexed extends ListAnswer {
   readonly isProbablyOfAll: boolean;
 }
 
-/** Has an answer all objects of any namespace? */
+/** Is an answer complete for at least one namespace? */
 export const isWhole = ({ scope }: ListAnswer): boolean => scope === 'all' || scope.size > 0;
 
 /** Pairs each complete answer with every other answer that says something about the same namespaces. */

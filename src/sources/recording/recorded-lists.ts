@@ -171,7 +171,7 @@ export class RecordedLists {
     return [...this.#unreadable.values()][0];
   }
 
-  /** Has a file errors of kubectl, or documents that are not objects? */
+  /** Does a file have errors of kubectl, or documents that are not objects? */
   hasOtherText(file: string): boolean {
     return this.#filesWithOtherText.has(file);
   }
@@ -192,13 +192,12 @@ export class RecordedLists {
 
   /** Sentences for the report about files that were not read completely. */
   get notes(): readonly string[] {
-    const notes = [...this.notesOnUnreadable];
-    const addNote = (text: string, files: readonly string[]): void => {
-      if (files.length > 0) notes.push(`${text} ${joined(files.toSorted())}.`);
-    };
-    addNote('No Kubernetes object was found in', this.#filesWithoutObjects);
-    addNote('Skipped, because they are templates:', this.#templates);
-    addNote('Some characters are lost, because these files are not valid UTF-8:', this.#filesNotInUtf8);
+    const notes = [
+      ...this.notesOnUnreadable,
+      ...noteOnFiles('No Kubernetes object was found in', this.#filesWithoutObjects),
+      ...noteOnFiles('Skipped, because they are templates:', this.#templates),
+      ...noteOnFiles('Some characters are lost, because these files are not valid UTF-8:', this.#filesNotInUtf8),
+    ];
     for (const [file, lines] of [...this.#otherLines].toSorted()) {
       const uniqueLines = [...new Set(lines.map(redact))];
       notes.push(`Lines of ${file} that are not objects: ${joined(uniqueLines)}`);
@@ -322,3 +321,7 @@ export function joined(names: readonly string[]): string {
   const shown = names.length > maxNames ? [...firstNames, `${names.length - firstNames.length} more`] : names;
   return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
 }
+
+/** A sentence for the report that ends with the names of these files. Without files, there is no sentence. */
+export const noteOnFiles = (beginning: string, files: readonly string[]): readonly string[] =>
+  files.length > 0 ? [`${beginning} ${joined([...new Set(files)].toSorted())}.`] : [];

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import t, { type Test } from 'tap';
 import { packageRoot } from '../../../src/package-root.ts';
 import { kubeconfigFor } from '../../sources/kubeconfig-for.ts';
+import { needs } from '../needs.ts';
 import { withoutStack } from '../without-stack.ts';
 
 const cwd = t.testdir({ config: kubeconfigFor('https://127.0.0.1:1'), bin: {}, fpath: {} });
@@ -84,7 +85,7 @@ function say(t: Test, shell: string, args: readonly string[]): string | undefine
     timeout: 60_000,
   });
   if ((error as NodeJS.ErrnoException | undefined)?.code === 'ENOENT') {
-    t.comment(`left out: there is no ${shell} here`);
+    needs(t, shell);
     return undefined;
   }
   return `${stdout}${stderr}`;
@@ -110,14 +111,14 @@ t.test('fish completes file names if there is no other candidate', async t => {
   if (files !== undefined) t.same([files, words], ['run.json\n', 'waivers\n']);
 });
 
-t.test('every script has valid syntax for its shell, if that shell is installed', async t => {
+t.test('every script has valid syntax for its shell', async t => {
   for (const shell of ['bash', 'zsh', 'fish']) {
     const { exit, stdout } = await withoutStack(t, ['completion', shell]);
     t.equal(exit, 0);
     t.match(stdout, /kubefault __complete/);
     writeFileSync(join(cwd, 'script'), stdout);
     const { error, status, stderr } = spawnSync(shell, ['-n', join(cwd, 'script')], { encoding: 'utf8' });
-    if (error) t.comment(`left out: there is no ${shell} here`);
+    if (error) needs(t, shell);
     else t.equal(status, 0, stderr);
   }
   t.equal((await withoutStack(t, ['completion', 'tcsh'])).exit, 2);

@@ -175,3 +175,23 @@ t.test('two runs of must-gather in one folder are refused', async t => {
     message: /more than one must-gather, in friday\/ and monday\//,
   });
 });
+
+t.test('a list of manifests does not show what exists, whatever its kind is', async t => {
+  const items = [{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'planned', namespace: 'shop' } }];
+  for (const manifests of [stringify({ apiVersion: 'v1', kind: 'ConfigMapList', items }), yaml(...items)]) {
+    t.equal(await seen(t, { 'services.json': services, 'git/all.yaml': manifests }, ConfigMap), 'gap');
+    t.equal(await seen(t, { 'cm.json': json(...roots), 'git/all.yaml': manifests }, ConfigMap), 'root root');
+  }
+});
+
+t.test('an empty List whose path names a namespace says nothing about other namespaces', async t => {
+  const pods = json(...fridayPods, pod('batch/worker', 3), pod('jobs/worker', 3));
+  for (const file of ['jobs-shop.json', 'kube-system_jobs.json', 'shop/jobs.json'])
+    t.equal(await seen(t, { 'services.json': services, 'pods.json': pods, [file]: json() }, Job), 'gap', file);
+  for (const file of ['jobs.json', 'jobs.batch.json'])
+    t.equal(await seen(t, { 'services.json': services, 'pods.json': pods, [file]: json() }, Job), '', file);
+  const ofClusterShop = { 'shop-services.json': services, 'shop-pods.json': pods, 'shop-jobs.json': json() };
+  t.equal(await seen(t, ofClusterShop, Job), '', 'the cluster has the name of a namespace');
+  const jobs = json(object('Job', 'shop/gone', 1), object('Job', 'default/backup', 1));
+  await t.rejects(seen(t, { 'jobs.json': jobs, 'jobs-shop.json': json() }, Job), /Job shop\/gone is only in jobs.json/);
+});

@@ -17,14 +17,16 @@ const startTimeout = 60_000;
 const cleanupTimeout = 10_000;
 /** The pause between two looks at an object, in milliseconds. */
 const pause = 250;
-/** How often a Pod is started if its start is disturbed. */
+/** How often a Pod is started if the API server refuses the Pod temporarily. */
 const maxStarts = 3;
 
 /**
- * Refusals that pass. Another run that ends deletes the namespace, and a new namespace gets its ServiceAccount within a second.
- * An object exists already if its request was repeated after a timeout.
+ * Matches refusals that end without help:
+ * - Another run deletes the namespace at its end.
+ * - A new namespace gets its ServiceAccount within a second.
+ * - If a request was repeated after a timeout, its object exists already.
  */
-const passing = /being terminated|(namespaces|serviceaccount) "[^"]*" not found|already exists/;
+const temporaryRefusal = /being terminated|(namespaces|serviceaccount) "[^"]*" not found|already exists/;
 
 export interface OwnPodsOptions {
   /** The image of the Pods. Undefined: on kind, the image of kubefault. */
@@ -100,7 +102,8 @@ export class OwnPods {
       const refusal = await this.#refusalOfPod(node, kind);
       if (refusal === undefined) return;
       const staysMissing = status === 403 && /namespaces "[^"]*" not found/.test(refusal);
-      if (staysMissing || !passing.test(refusal) || Date.now() > deadline) throw this.#refused('a Pod', refusal);
+      if (staysMissing || !temporaryRefusal.test(refusal) || Date.now() > deadline)
+        throw this.#refused('a Pod', refusal);
       await this.#wait();
     }
   }
@@ -137,8 +140,9 @@ export class OwnPods {
         return await this.#startOnce(node, kind);
       } catch (error) {
         if (!(error instanceof ApiFailure) || starts === maxStarts) throw error;
-        const isDisturbed = passing.test(error.message) || passing.test((await this.#refusalOfPod(node, kind)) ?? '');
-        if (!isDisturbed) throw error;
+        const isTemporary =
+          temporaryRefusal.test(error.message) || temporaryRefusal.test((await this.#refusalOfPod(node, kind)) ?? '');
+        if (!isTemporary) throw error;
         await this.#prepareNamespace(node, kind);
       }
   }

@@ -8,6 +8,8 @@ import type { Question } from './prober.ts';
 /** The time for one answer, in milliseconds. Questions can wait for others before them. */
 const timeout = 60_000;
 
+const closed = (): ApiFailure => new ApiFailure('server-error', 'the connection to the probe Pod was closed');
+
 interface Waiting {
   readonly resolve: (content: unknown) => void;
   readonly reject: (failure: ApiFailure) => void;
@@ -25,14 +27,14 @@ export class ProberConnection {
   readonly #waiting = new Map<number, Waiting>();
   readonly #decoder = new TextDecoder();
   #asked = 0;
-  /** The begin of a line whose end has not arrived. */
+  /** The start of a line whose end has not arrived. */
   #partOfLine = '';
 
   private constructor(socket: WebSocket) {
     this.#socket = socket;
     this.ended = new Promise(resolve => socket.addEventListener('close', resolve));
     socket.addEventListener('message', ({ data }) => this.#receive(Buffer.from(data as ArrayBuffer)));
-    const fail = (): void => this.#fail(new ApiFailure('server-error', 'the connection to the probe Pod was closed'));
+    const fail = (): void => this.#fail(closed());
     socket.addEventListener('close', fail);
     socket.addEventListener('error', fail);
   }
@@ -68,8 +70,7 @@ export class ProberConnection {
     let timer: NodeJS.Timeout | undefined;
     try {
       return await new Promise((resolve, reject) => {
-        if (this.#socket.readyState !== this.#socket.OPEN)
-          throw new ApiFailure('server-error', 'the connection to the probe Pod was closed');
+        if (this.#socket.readyState !== this.#socket.OPEN) throw closed();
         this.#waiting.set(id, { resolve, reject });
         timer = setTimeout(() => reject(new ApiFailure('timeout', 'the probe Pod does not answer')), timeout);
         this.#socket.send(Buffer.concat([Buffer.of(channels.stdin), Buffer.from(line)]));
