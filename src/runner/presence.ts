@@ -1,9 +1,10 @@
 import { GapError } from '../evidence/gap-error.ts';
 import type { Table } from '../evidence/table.ts';
 import { groupBy } from '../group-by.ts';
-import { Namespace, Node } from '../resources/index.ts';
+import { APIService, Namespace, Node, Pod } from '../resources/index.ts';
 import { layerOf } from '../results/layer.ts';
 import type { CheckResult } from '../results/result.ts';
+import { isEksAutoMode } from '../sdk/distributions.ts';
 import { isReady } from '../sdk/pods.ts';
 import { nearestHint } from '../text/nearest.ts';
 import { isNeededInNamespace } from './exemptions.ts';
@@ -17,7 +18,7 @@ export function missingEssentials(tables: readonly Table[], namespaces: readonly
   const nodes = tables.find(({ resource }) => resource.id === Node.id);
   const mayLackNodes = namespaces.length > 0 && nodes?.gap?.reason === 'forbidden';
   return [
-    ...(mayLackNodes ? [] : missingReadyNode(nodes)),
+    ...(mayLackNodes || isIdleAutoMode(tables) ? [] : missingReadyNode(nodes)),
     ...namespaces.flatMap(namespace => missingNamespace(namespace, tables)),
   ];
 }
@@ -66,6 +67,15 @@ const hasObjects = ({ objects }: Table, namespace: string): boolean =>
 /** Does the list have objects in this namespace, or can a gap hide such objects? */
 const mayHaveObjects = (table: Table, namespace: string): boolean =>
   table.resource.namespaced && (table.gapIn(namespace) !== undefined || hasObjects(table, namespace));
+
+/** Is this a cluster of EKS Auto Mode without Pods, which has removed its last Node? */
+function isIdleAutoMode(tables: readonly Table[]): boolean {
+  const [nodes, pods, apiServices] = [Node, Pod, APIService].map(({ id }) =>
+    tables.find(({ resource }) => resource.id === id),
+  );
+  const areEmpty = [nodes, pods].every(table => table && !table.gap && table.objects.length === 0);
+  return areEmpty && isEksAutoMode((apiServices?.objects ?? []) as readonly APIService[]);
+}
 
 /** A sentence if no Ready Node was seen. Empty if there is a Ready Node. */
 function missingReadyNode(nodes: Table | undefined): readonly string[] {

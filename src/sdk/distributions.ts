@@ -1,3 +1,4 @@
+import type { APIService } from '../resources/api-service.ts';
 import type { Node } from '../resources/node.ts';
 
 /** How the Nodes of a distribution differ from those of kubeadm. */
@@ -69,3 +70,11 @@ export const distributionOf = (node: Node): Distribution => distributions.find((
 
 /** Does the Node stand for a service instead of a machine? Such a Node runs no DaemonSets. */
 export const isVirtualNode = (node: Node): boolean => distributionOf(node).isVirtual === true;
+
+/**
+ * Is this a cluster of EKS Auto Mode, which serves NodeClasses and NodePools? Its Karpenter runs outside of the cluster,
+ * so that an idle cluster needs no Node.
+ * https://docs.aws.amazon.com/eks/latest/userguide/create-node-pool.html
+ */
+export const isEksAutoMode = (apiServices: readonly APIService[]): boolean =>
+  ['v1.eks.amazonaws.com', 'v1.karpenter.sh'].every(name => apiServices.some(({ metadata }) => metadata.name === name));

@@ -32,7 +32,7 @@ export * from './cron.ts';
 export * from './define-check.ts';
 export * from './define-plugin.ts';
 export * from './disruption-budgets.ts';
-export { type Distribution, distributionOf } from './distributions.ts';
+export { type Distribution, distributionOf, isEksAutoMode } from './distributions.ts';
 export * from './dns.ts';
 export * from './etcd.ts';
 export * from './failed-requests.ts';

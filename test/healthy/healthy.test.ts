@@ -111,8 +111,14 @@ t.test('an empty Node that an autoscaler removes gives no finding', async t => {
   }
 });
 
-t.test('EKS Auto Mode is healthy without Nodes', async t => {
-  isHealthy(t, 'all', await examine({ ...(kinds['eks'] as ClusterKind), build: idleAutoMode }, 'all'));
+t.test('EKS Auto Mode is healthy without Nodes, unless a Pod waits', async t => {
+  const idle = { ...(kinds['eks'] as ClusterKind), build: idleAutoMode };
+  isHealthy(t, 'all', await examine(idle, 'all'));
+  const build = (cluster: ClusterBuilder): void => {
+    idleAutoMode(cluster);
+    cluster.ignoredPod('default', 'web');
+  };
+  t.not((await examine({ ...idle, build }, 'platform')).exit, 0);
 });
 
 t.test('outside of kubeadm, a run that may read Nodes, metrics and etcd decides every check', async t => {

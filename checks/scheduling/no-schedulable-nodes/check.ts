@@ -1,6 +1,6 @@
 import { APIService, Cluster, Node, Pod } from 'kubefault/resources';
-import { defineCheck, isControlPlaneNode, later, notWaiting, plural, toRef } from 'kubefault/sdk';
-import { countReasons, hasAutoMode, isMadeOnDemand, refusalOf } from './facts.ts';
+import { defineCheck, isControlPlaneNode, isEksAutoMode, later, notWaiting, plural, toRef } from 'kubefault/sdk';
+import { countReasons, isMadeOnDemand, refusalOf } from './facts.ts';
 
 const onDemand = 'gets new Nodes when Pods need them';
 
@@ -49,7 +49,11 @@ export default defineCheck({
     const refusing = nodes.flatMap(node => refusalOf(node, options.ignoreTaints) ?? []);
     const open = nodes.length - refusing.length;
     if (nodes.length === 0)
-      return report('noNode', {}, { unless: reader => (hasAutoMode(reader) ? onDemand : undefined) });
+      return report(
+        'noNode',
+        {},
+        { unless: reader => (isEksAutoMode(reader.list(APIService)) ? onDemand : undefined) },
+      );
     if (open >= options.minSchedulable) return;
     if (refusing.length === nodes.length && refusing.every(isMadeOnDemand)) return skip(onDemand);
     const reasons = countReasons(refusing) || 'no other Node exists';

@@ -1,4 +1,4 @@
-import { APIService, type Node } from 'kubefault/resources';
+import type { Node } from 'kubefault/resources';
 import {
   condition,
   distributionOf,
@@ -8,7 +8,6 @@ import {
   isTaintOfCondition,
   isToleratedByDefault,
   lastWritten,
-  type Reader,
   repellingTaints,
   type Taint,
 } from 'kubefault/sdk';
@@ -67,13 +66,6 @@ export function refusalOf(node: Node, tolerated: readonly string[] = []): Refusa
 export const isMadeOnDemand = ({ node, taint }: Refusal): boolean =>
   distributionOf(node).name === 'EKS Fargate' ||
   (node.metadata.labels?.['karpenter.sh/nodepool'] !== undefined && taint?.startsWith('CriticalAddonsOnly') === true);
-
-/**
- * EKS Auto Mode serves NodeClasses and NodePools. Its Karpenter runs outside of the cluster, and so needs no Node.
- * https://docs.aws.amazon.com/eks/latest/userguide/create-node-pool.html
- */
-export const hasAutoMode = ({ get }: Pick<Reader<typeof APIService>, 'get'>): boolean =>
-  ['v1.eks.amazonaws.com', 'v1.karpenter.sh'].every(name => get(APIService, { name }));
 
 function isTolerated(taint: Taint, tolerated: readonly string[]): boolean {
   const { key = '', value = '' } = taint;
