@@ -51,7 +51,8 @@ function serviceMeant(
   // A search domain outside the cluster may resolve any short name.
   if (searches.some(domain => !`.${domain}`.endsWith(`.${clusterDomain}`))) return undefined;
   const [name = '', parent, ...more] = labels;
-  if (parent === undefined) return get(Node, { name }) ? undefined : { name, namespaces };
+  // A team that may not list Nodes still learns of a missing Service.
+  if (parent === undefined) return ifSeen(() => get(Node, { name })) ? undefined : { name, namespaces };
   const isNamespace = more.length === 0 && get(Namespace, { name: parent }) !== undefined;
   return isNamespace && !get(Service, { namespace, name: parent }) ? { name, namespaces: [parent] } : undefined;
 }
