@@ -63,6 +63,11 @@ const layers: readonly { readonly folder: string; readonly packages: readonly st
     holds: 'findings explained by findings',
   },
   {
+    folder: 'repairs',
+    packages: [],
+    holds: 'what was changed, and commands as lines for a shell',
+  },
+  {
     folder: 'files',
     packages: [
       'ajv/dist/2020.js',
@@ -374,14 +379,15 @@ t.test('a check is pure', async t => {
     );
 });
 
-t.test('a check is short, and has at most check.ts and facts.ts', async t => {
+t.test('a check is short, and has at most check.ts, facts.ts and repair.ts', async t => {
   const lengths = new Map<string, number>();
   for (const file of await files('checks')) {
     const [, folder = '', name] = /^checks\/([\w-]+\/[\w-]+)\/([\w-]+)\.ts$/.exec(file) ?? [];
     if (!folder) continue;
-    t.ok(name === 'check' || name === 'facts', file);
+    t.ok(['check', 'facts', 'repair'].includes(name ?? ''), file);
     const lines = (await readFile(join(packageRoot, file), 'utf8')).trimEnd().split('\n').length;
-    lengths.set(folder, (lengths.get(folder) ?? 0) + lines);
+    if (name === 'repair') t.ok(lines <= 100, `${file} has ${lines} lines`);
+    else lengths.set(folder, (lengths.get(folder) ?? 0) + lines);
   }
   const sorted = [...lengths].toSorted(([, a], [, b]) => a - b);
   const [median = ''] = sorted[Math.floor(sorted.length / 2)] ?? [];

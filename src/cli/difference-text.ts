@@ -1,8 +1,10 @@
 import type { CheckFinding, Difference } from '../baseline/diff-reports.ts';
-import { codeSpan, escapeMarkdown } from '../reporters/markdown.ts';
+import { codeSpan, escapeMarkdown, remedyItems } from '../reporters/markdown.ts';
+import { remedyTexts } from '../reporters/remedy-lines.ts';
 import { oneLine } from '../reporters/untrusted.ts';
 import { nameOf } from '../reporters/wording.ts';
 import type { Cause } from '../results/cause.ts';
+import type { Finding } from '../results/result.ts';
 import { severities } from '../results/severity.ts';
 import { plural } from '../text/plural.ts';
 
@@ -13,7 +15,8 @@ interface Item {
   /** Plain text for a terminal. */
   readonly text: string;
   readonly markdown: string;
-  readonly repair?: string | undefined;
+  /** The finding whose repair is shown. */
+  readonly cause?: Finding;
 }
 
 /** The differences between two reports for a terminal. */
@@ -21,9 +24,9 @@ export function differenceText(difference: Difference, causes: readonly Cause[])
   const { exit, reasons, notes } = difference;
   const lines = sectionsOf(difference, causes).flatMap(([title, items]) => [
     `${title}: ${items.length}`,
-    ...items.flatMap(({ mark, text, repair }) => [
+    ...items.flatMap(({ mark, text, cause }) => [
       `  ${mark} ${oneLine(text)}`,
-      ...(repair ? [`             fix: ${oneLine(repair)}`] : []),
+      ...(cause ? remedyTexts(cause) : []).map(line => `             ${oneLine(line)}`),
     ]),
     '',
   ]);
@@ -37,10 +40,7 @@ export function differenceMarkdown(difference: Difference, causes: readonly Caus
   const lines = sectionsOf(difference, causes).flatMap(([title, items]) => [
     `#### ${title}: ${items.length}`,
     '',
-    ...items.flatMap(({ mark, markdown, repair }) => [
-      `- ${mark} ${markdown}`,
-      ...(repair ? [`  - fix: ${codeSpan(repair)}`] : []),
-    ]),
+    ...items.flatMap(({ mark, markdown, cause }) => [`- ${mark} ${markdown}`, ...(cause ? remedyItems(cause) : [])]),
     '',
   ]);
   return [
@@ -60,7 +60,7 @@ function sectionsOf(
   causes: readonly Cause[],
 ): readonly (readonly [title: string, items: readonly Item[]])[] {
   const sections: Readonly<Record<string, readonly Item[]>> = {
-    New: itemsOfCauses(added, causes).map(({ item, repair }) => ({ ...item, repair })),
+    New: itemsOfCauses(added, causes).map(({ item, cause }) => ({ ...item, cause })),
     'Gone, but not examined again': notLookedAt.map(finding => itemOf('?', finding, 0, `: ${finding.reason}`)),
     Fixed: fixed.map(finding => itemOf('✓', finding)),
     'Still present': itemsOfCauses(remaining, causes).map(({ item }) => item),
@@ -107,7 +107,7 @@ const rankOf = (one: ListedFinding): number =>
 function itemsOfCauses(
   findings: readonly ListedFinding[],
   causes: readonly Cause[],
-): readonly { readonly item: Item; readonly repair: string | undefined }[] {
+): readonly { readonly item: Item; readonly cause: Finding }[] {
   const ids = new Set(findings.map(({ finding }) => finding.id));
   const causeOf = new Map(
     causes
@@ -119,7 +119,7 @@ function itemsOfCauses(
     .map(cause => {
       const effects = findings.filter(({ finding }) => causeOf.get(finding.id) === cause.finding.id);
       const [worst = cause] = [cause, ...effects].toSorted((a, b) => rankOf(a) - rankOf(b));
-      return { item: itemOf(markOf(worst), cause, effects.length), repair: cause.finding.repair, rank: rankOf(worst) };
+      return { item: itemOf(markOf(worst), cause, effects.length), cause: cause.finding, rank: rankOf(worst) };
     })
     .toSorted((a, b) => a.rank - b.rank);
 }

@@ -1,6 +1,9 @@
 import type { CausedBy } from '../causes/routes.ts';
 import { nameOf } from '../evidence/document-table.ts';
 import type { ReadStep } from '../evidence/evidence-reader.ts';
+import { remedyOf } from '../repairs/remedy.ts';
+import type { NamedCluster } from '../repairs/shell-line.ts';
+import { remedyTexts } from '../reporters/remedy-lines.ts';
 import { oneLine } from '../reporters/untrusted.ts';
 import { kindOf } from '../resources/resource.ts';
 import { formatRef } from '../resources/to-ref.ts';
@@ -9,7 +12,7 @@ import type { ObjectFinding } from '../runner/examination.ts';
 import type { ExamineOptions } from '../runner/examine-options.ts';
 import { configuredGrace } from '../runner/parse-options.ts';
 import type { Registered } from '../runner/registry.ts';
-import { repairOf } from '../runner/repair.ts';
+import { reportedRepair } from '../runner/repair.ts';
 import type { Traced } from '../runner/trace.ts';
 import { formatLabels } from '../sdk/text.ts';
 import { formatDuration, parseDuration } from '../text/duration.ts';
@@ -21,6 +24,7 @@ export function explanationText(
   { id, check }: Registered,
   { options, grace }: Pick<ExamineOptions, 'options' | 'grace'>,
   { subject, steps, examination }: Traced,
+  connection: NamedCluster = {},
 ): string {
   const graceOfCheck = configuredGrace(check, options) ?? parseDuration(check.grace ?? '0s') ?? 0;
   const appliedGrace = grace === undefined ? graceOfCheck : Math.min(graceOfCheck, grace);
@@ -39,7 +43,7 @@ export function explanationText(
     ...applied.map(line => `  ${line}`),
     '',
     'Reported',
-    ...describeExamination(examination).map(line => `  ${line}`),
+    ...describeExamination(examination, connection).map(line => `  ${line}`),
   ];
   return `${lines.map(oneLine).join('\n')}\n`;
 }
@@ -80,9 +84,12 @@ function describeSelector({ matchLabels, matchExpressions }: NonNullable<Where['
 }
 
 /** Everything that a check said about one object, in lines. */
-function describeExamination({ reported, skipped, undecided, gaps, error }: Traced['examination']): readonly string[] {
+function describeExamination(
+  { reported, skipped, undecided, gaps, error }: Traced['examination'],
+  connection: NamedCluster,
+): readonly string[] {
   const lines = [
-    ...reported.flatMap(describeFinding),
+    ...reported.flatMap(finding => describeFinding(finding, connection)),
     ...[...skipped.keys()].map(reason => `not applicable: it ${reason}`),
     ...[...undecided.keys()].map(reason => `cannot tell: ${reason}`),
     ...gaps.map(({ detail, remedy }) => `cannot tell: ${detail}${remedy ? ` (${remedy})` : ''}`),
@@ -92,9 +99,8 @@ function describeExamination({ reported, skipped, undecided, gaps, error }: Trac
 }
 
 /** The text of a finding, then its message, age and state, its related objects and its evidence. */
-function describeFinding(finding: ObjectFinding): readonly string[] {
+function describeFinding(finding: ObjectFinding, connection: NamedCluster): readonly string[] {
   const { message, severity, confidence, on, text, since, state, grace, settles, related, evidence } = finding;
-  const repair = repairOf(finding);
   const about = [
     `message ${message}`,
     ...(confidence === 'suspected' ? ['suspected'] : []),
@@ -109,7 +115,7 @@ function describeFinding(finding: ObjectFinding): readonly string[] {
     `  ${about.join(' · ')}`,
     ...(related.length > 0 ? [`  related: ${related.map(formatRef).join(', ')}`] : []),
     ...evidence.map(line => `  | ${line}`),
-    ...(repair === undefined ? [] : [`  fix: ${repair}`]),
+    ...remedyTexts({ on, ...remedyOf(reportedRepair(finding), connection) }).map(line => `  ${line}`),
   ];
 }
 

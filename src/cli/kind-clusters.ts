@@ -6,6 +6,7 @@ import { type Cluster, Kind, KindError } from 'kind-node-wrapper';
 import { failure, reasonOf } from '../errors.ts';
 import { ownCluster, ownedPrefix } from '../own-cluster.ts';
 import { packageRoot } from '../package-root.ts';
+import type { NamedCluster } from '../repairs/shell-line.ts';
 
 /** Prepares kind. Unless `quiet` is set, kind reports its progress on standard error. */
 export function openKind({ signal, quiet = false }: { readonly signal: AbortSignal; readonly quiet?: boolean }): Kind {
@@ -61,6 +62,8 @@ export async function existingCluster(
 export interface KindTarget {
   /** Creates the cluster if necessary, and says how to connect. */
   readonly open: () => Promise<OpenCluster>;
+  /** The context that kind gives the cluster. The kubeconfig of the run is deleted at its end. */
+  readonly named: () => NamedCluster;
   /** Deletes the cluster if `open` created it. If this fails, a message is printed, but the verdicts stay valid. */
   readonly close: () => Promise<void>;
 }
@@ -91,11 +94,13 @@ export function kindTarget(
   }: { readonly image?: string | undefined; readonly quiet: boolean; readonly signal: AbortSignal },
 ): KindTarget {
   const kind = openKind({ signal, quiet });
+  let context: string | undefined;
   let cleanUp = async (): Promise<unknown> => undefined;
 
   async function connectToRunning(name: string): Promise<OpenCluster> {
     const { cluster, close } = await existingCluster(kind, name);
     cleanUp = close;
+    context = `kind-${name}`;
     return connectionTo(cluster);
   }
 
@@ -105,6 +110,7 @@ export function kindTarget(
       let endUse = (): void => {};
       const endOfUse = new Promise<void>(end => (endUse = end));
       const deleted = kind.withCluster(ownCluster(config, image), cluster => {
+        context = `kind-${cluster.name}`;
         resolve(connectionTo(cluster));
         return endOfUse;
       });
@@ -125,6 +131,7 @@ export function kindTarget(
         const file = nameOrFile === true ? join(packageRoot, 'clusters/kind/one-node.yaml') : nameOrFile;
         return await connectToNew(await readKindConfig(file));
       }),
+    named: () => ({ context }),
     async close() {
       await cleanUp().catch((error: unknown) => {
         if (error instanceof KindError && error.code === 'DeleteFailed')

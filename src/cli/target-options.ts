@@ -1,6 +1,7 @@
 import { type Command, InvalidArgumentError, type Option } from 'commander';
 import { type Config, defaults } from '../config/config.ts';
 import type { Source } from '../evidence/source.ts';
+import type { NamedCluster } from '../repairs/shell-line.ts';
 import type { LiveOptions } from '../sources/live/live.ts';
 import type { RunSourceOptions } from '../sources/live/open-for-run.ts';
 import { version } from '../version.ts';
@@ -76,6 +77,12 @@ function parsePositive(value: string): number {
 /** Milliseconds after which an API server that has never answered counts as down. */
 const firstTimeout = 8_000;
 
+/** The kubeconfig and the context that the flags or the configuration name. */
+export const namedCluster = (flags: TargetFlags, config: Config): NamedCluster => ({
+  kubeconfig: flags.kubeconfig ?? config.kubeconfig,
+  context: flags.context ?? config.context,
+});
+
 /**
  * Says how to connect to the selected cluster. Flags win over the configuration. Errors name `command`.
  *
@@ -87,8 +94,7 @@ export const liveOptions = (
   command: string,
   signal: AbortSignal,
 ): RunSourceOptions => ({
-  kubeconfig: flags.kubeconfig ?? config.kubeconfig,
-  context: flags.context ?? config.context,
+  ...namedCluster(flags, config),
   inCluster: flags.inCluster,
   timeout: durationOf(
     flags.requestTimeout ?? config.requestTimeout ?? defaults.requestTimeout,

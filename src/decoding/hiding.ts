@@ -1,9 +1,9 @@
 import { isKept, throwGap } from '../evidence/gap-error.ts';
+import { lastApplied } from '../resources/applied.ts';
 import { type AnyResource, kindOf } from '../resources/resource.ts';
 import type { Gap } from '../results/gap.ts';
 import { addressesInVariable } from './addresses-in-variable.ts';
 import { Hidden } from './hidden-values.ts';
-import { lastApplied } from './member-rules.ts';
 import { referencesInVariable } from './references-in-variable.ts';
 
 type Json = { [field: string]: unknown };

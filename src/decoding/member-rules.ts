@@ -1,5 +1,6 @@
 import { redacted } from '../redaction/credential-value.ts';
 import { redactMember } from '../redaction/redact-member.ts';
+import { lastApplied } from '../resources/applied.ts';
 
 /** Fields whose keys people choose. They get no prototype, so that `labels.constructor` is a label, not a function. */
 export const maps = new Set([
@@ -66,9 +67,6 @@ export function redactionBelow(key: string, isMap: boolean, above: Redaction): R
   if (!isMap) return 'by-key';
   return key === 'annotations' ? 'as-annotations' : 'by-free-key';
 }
-
-/** `kubectl apply` keeps the whole manifest in this annotation. The annotation is masked, so that a check can keep it. */
-export const lastApplied = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /**
  * Matches an annotation that may hold the masked values of an object. kapp, Rancher, OpenShift and many operators keep a

@@ -2,6 +2,7 @@ import { groupBy } from '../group-by.ts';
 import { blockReason, blockReasonOfFinding } from '../results/gate.ts';
 import { layerOf } from '../results/layer.ts';
 import type { CheckResult, Finding } from '../results/result.ts';
+import { remedyTexts } from './remedy-lines.ts';
 import { oneLine } from './untrusted.ts';
 import type { WholeRun } from './whole-run.ts';
 import { explanationOf, nameOf, pinnedText, skippedText, textsOf, waiverText } from './wording.ts';
@@ -143,7 +144,7 @@ const linesOfGaps = ({ gaps, undecided, error, waiver, novelty }: CheckResult): 
 
 /** A finding as lines: its text, then its details and evidence, indented. */
 function linesOfFinding(finding: Finding, explanation: readonly string[]): readonly string[] {
-  const { on, text, severity, since, state, count, evidence, repair, novelty, waiver, exempt } = finding;
+  const { on, text, severity, since, state, count, evidence, novelty, waiver, exempt } = finding;
   const facts = textsOf([
     `severity: ${severity}`,
     since ? `since ${since}` : undefined,
@@ -158,7 +159,7 @@ function linesOfFinding(finding: Finding, explanation: readonly string[]): reado
     waiver && `  ${waiverText(waiver)}`,
     ...explanation.map(line => `  ${line}`),
     ...evidence.map(line => `  | ${line}`),
-    repair !== undefined && `  fix: ${repair}`,
+    ...remedyTexts(finding).map(line => `  ${line}`),
   ]);
 }
 

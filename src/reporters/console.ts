@@ -17,6 +17,7 @@ import {
   possiblyVia,
 } from './cause-trees.ts';
 import { maxLinesOfSummary, summaryOfGaps } from './gap-summary.ts';
+import { remedyLines } from './remedy-lines.ts';
 import type { Reporter } from './reporter.ts';
 import { oneLine } from './untrusted.ts';
 import { type WholeRun, wholeRuns } from './whole-run.ts';
@@ -128,7 +129,9 @@ function linesOfTree(tree: CauseTree, style: Style): string[] {
     `  ${signOf([worst], style)} ${worst.severity.padEnd(8)} ${name}: ${text}`,
     colors.dim(`${margin}${oneLine(facts.join(' · '))}`),
     ...finding.evidence.map(line => colors.dim(`${margin}| ${oneLine(line)}`)),
-    ...(finding.repair === undefined ? [] : [`${margin}${colors.cyan(`fix: ${oneLine(finding.repair)}`)}`]),
+    ...remedyLines(finding, run.end.asOf).map(
+      ({ label, text }) => `${margin}${label ? colors.cyan(`${label}: ${oneLine(text)}`) : oneLine(text)}`,
+    ),
     ...linesOfBranches(branches, margin, style),
   ];
 }

@@ -3,6 +3,7 @@ import type { Finding } from '../results/result.ts';
 import { plural } from '../text/plural.ts';
 import { blocksWithoutFinding, type Case, casesOf, groupByText } from './cases.ts';
 import { type Branch, type CauseGroup, causeTrees, countsOf, groupAlike } from './cause-trees.ts';
+import { remedyLines } from './remedy-lines.ts';
 import type { Reporter } from './reporter.ts';
 import { oneLine } from './untrusted.ts';
 import { type WholeRun, wholeRuns } from './whole-run.ts';
@@ -65,7 +66,7 @@ function findingsOf(run: WholeRun): readonly string[] {
 }
 
 /** The first of some equal causes with its repair and the findings that it explains, then the names of the others. */
-function itemOfGroup({ first: { root, branches, worst }, others }: CauseGroup, { start }: WholeRun): string {
+function itemOfGroup({ first: { root, branches, worst }, others }: CauseGroup, { start, end }: WholeRun): string {
   const { result, finding } = root;
   const blocks = blockReasonOfFinding(worst, start.failOn, start.failOnNew) !== undefined;
   const severity = blocks ? `**${worst.severity}**` : worst.severity;
@@ -73,11 +74,17 @@ function itemOfGroup({ first: { root, branches, worst }, others }: CauseGroup, {
   const like = others.map(({ root }) => root.finding);
   return [
     `- ${severity} ${codeSpan(nameOf(finding.on))}: ${escapeMarkdown(finding.text)} ${check}${marksOf(finding)}\n`,
-    finding.repair === undefined ? '' : `  - fix: ${codeSpan(finding.repair)}\n`,
+    ...remedyItems(finding, end.asOf).map(item => `${item}\n`),
     ...itemsOfBranches(branches, '  '),
     like.length > 0 ? `  - and ${like.length} causes like this: ${namesOf(like)}\n` : '',
   ].join('');
 }
+
+/** The change, the advice and the commands of a finding, as items of a nested list. */
+export const remedyItems = (finding: Finding, asOf?: string): readonly string[] =>
+  remedyLines(finding, asOf).map(
+    ({ label, text }) => `  - ${label ? `${label}: ${codeSpan(text)}` : escapeMarkdown(text)}`,
+  );
 
 /** The findings that another finding explains, as items of a nested list. */
 function itemsOfBranches(branches: readonly Branch[], indentation: string): readonly string[] {

@@ -38,6 +38,9 @@ export const reportOf = ({ start, reads, checks, end }: WholeRun): Report => ({
     'checks[].findings[].data',
     'checks[].findings[].evidence',
     'checks[].findings[].on',
+    'checks[].findings[].change',
+    'checks[].findings[].advice',
+    'checks[].findings[].fix.warning',
     'causes',
   ],
 });

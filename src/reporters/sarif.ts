@@ -8,6 +8,7 @@ import { isIncomplete } from '../results/verdict.ts';
 import type { Waived } from '../results/waiver.ts';
 import { blocksWithoutFinding, type Case, casesOf } from './cases.ts';
 import { encode, fingerprintOf, pathOfCheck, pathOfObject } from './location-of.ts';
+import { remedyTexts } from './remedy-lines.ts';
 import type { Reporter } from './reporter.ts';
 import { clean, oneLine, printedJson } from './untrusted.ts';
 import { type WholeRun, wholeRuns } from './whole-run.ts';
@@ -242,7 +243,7 @@ function resultOfCheck(check: string, { kind, text }: Summary, { start }: WholeR
 
 function resultOfFinding(check: string, finding: Finding, run: WholeRun, profile: SarifProfile): Json {
   const { cluster, failOn, failOnNew } = run.start;
-  const { on, text, severity, state, evidence, repair, instances, count, novelty, waiver } = finding;
+  const { on, text, severity, state, evidence, instances, count, novelty, waiver } = finding;
   const blocks = blockReasonOfFinding(finding, failOn, failOnNew) !== undefined;
   // A finding that does not block is a note, even if it is severe.
   const levelIfSettled = blocks ? levelOf(severity) : 'note';
@@ -250,7 +251,7 @@ function resultOfFinding(check: string, finding: Finding, run: WholeRun, profile
   return {
     kind: state === 'settled' ? 'fail' : 'open',
     level: state === 'settled' ? levelIfSettled : 'none',
-    message: { text: message(textsOf([`${name}: ${text}`, ...evidence, repair && `fix: ${repair}`]).join('\n')) },
+    message: { text: message(textsOf([`${name}: ${text}`, ...evidence, ...remedyTexts(finding)]).join('\n')) },
     locations: [location(pathOfObject(cluster, on), { name: on.name, fullyQualifiedName: `${cluster}/${name}` })],
     partialFingerprints: fingerprints(fingerprintOf(cluster, check, finding)),
     ...(count > 1 && { occurrenceCount: count }),

@@ -7,6 +7,7 @@ import type { CheckResult, Finding } from '../results/result.ts';
 import { type Waived, waiverCheck } from '../results/waiver.ts';
 import { plural } from '../text/plural.ts';
 import type { CauseTree } from './cause-trees.ts';
+import { remedyTexts } from './remedy-lines.ts';
 import type { WholeRun } from './whole-run.ts';
 
 /** Keeps the texts of a list. A part that does not apply is undefined or false, and is dropped. */
@@ -82,8 +83,8 @@ export const explainsText = ({ explained, explainedElsewhere }: CauseTree): read
   ]);
 
 /** A finding in one line, for formats without room for details: `Node worker-1: is cordoned; fix: ...`. */
-export const findingText = ({ on, text, repair }: Finding): string =>
-  `${nameOf(on)}: ${text}${repair === undefined ? '' : `; fix: ${repair}`}`;
+export const findingText = (finding: Finding): string =>
+  [`${nameOf(finding.on)}: ${finding.text}`, ...remedyTexts(finding)].join('; ');
 
 export const waiverText = ({ reason, owner, until }: Waived): string => `waived until ${until} by ${owner}: ${reason}`;
 

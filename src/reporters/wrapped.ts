@@ -7,12 +7,12 @@ const leastColumns = 30;
 
 /**
  * Breaks a line between words, so that it fits into the columns of the terminal. The rest is indented like the text. The
- * vertical bars (`│`) of the tree run on beside it. A repair stays whole, because a shell runs each pasted line by itself.
+ * vertical bars (`│`) of the tree run on beside it. A command stays whole, because a shell runs each pasted line by itself.
  */
 export function wrapped(line: string, columns: number): string {
   const plain = line.replace(/\u001b\[\d+m/g, '');
   const [before = ''] = prefix.exec(plain) ?? [];
-  if (plain.startsWith('fix: ', before.length)) return line;
+  if (/^(?:fix|look): /.test(plain.slice(before.length))) return line;
   const margin = before.replaceAll('├', '│').replace(/[^│]/g, ' ') || '  ';
   if (stringWidth(line) <= columns || columns - margin.length < leastColumns) return line;
   const [firstWord = '', ...words] = line.split(' ');

@@ -1,4 +1,5 @@
 import type { V2HorizontalPodAutoscaler } from '@kubernetes/client-node';
+import { describeApplied } from './applied.ts';
 import { defineResource } from './resource.ts';
 import type { KubeObject } from './wire.ts';
 
@@ -8,6 +9,7 @@ export const HorizontalPodAutoscaler = defineResource<HorizontalPodAutoscaler>()
   id: 'autoscaling/v2/HorizontalPodAutoscaler',
   plural: 'horizontalpodautoscalers',
   namespaced: true,
+  describe: describeApplied,
   hasStatus: true,
   requires: ['spec'],
   links: ({ metadata: { namespace }, spec }) => {

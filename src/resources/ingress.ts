@@ -1,4 +1,5 @@
 import type { V1Ingress } from '@kubernetes/client-node';
+import { describeApplied } from './applied.ts';
 import { defineResource } from './resource.ts';
 import { servicesNamedBy } from './services-named-by.ts';
 import type { KubeObject } from './wire.ts';
@@ -9,6 +10,7 @@ export const Ingress = defineResource<Ingress>()({
   id: 'networking.k8s.io/v1/Ingress',
   plural: 'ingresses',
   namespaced: true,
+  describe: describeApplied,
   hasStatus: true,
   requires: ['spec'],
   links: object => ({ references: servicesNamedBy(object) }),

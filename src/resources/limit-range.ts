@@ -1,4 +1,5 @@
 import type { V1LimitRange } from '@kubernetes/client-node';
+import { describeApplied } from './applied.ts';
 import { defineResource } from './resource.ts';
 import type { KubeObject } from './wire.ts';
 
@@ -8,4 +9,5 @@ export const LimitRange = defineResource<LimitRange>()({
   id: 'v1/LimitRange',
   plural: 'limitranges',
   namespaced: true,
+  describe: describeApplied,
 });

@@ -1,4 +1,5 @@
 import type { V1PodDisruptionBudget } from '@kubernetes/client-node';
+import { describeApplied } from './applied.ts';
 import { ownerOf } from './owner-of.ts';
 import { defineResource, type LabelSelector } from './resource.ts';
 import type { KubeObject } from './wire.ts';
@@ -9,6 +10,7 @@ export const PodDisruptionBudget = defineResource<PodDisruptionBudget>()({
   id: 'policy/v1/PodDisruptionBudget',
   plural: 'poddisruptionbudgets',
   namespaced: true,
+  describe: describeApplied,
   hasStatus: true,
   requires: ['spec'],
   links: budget => ({

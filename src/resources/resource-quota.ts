@@ -1,4 +1,5 @@
 import type { V1ResourceQuota } from '@kubernetes/client-node';
+import { describeApplied } from './applied.ts';
 import { defineResource } from './resource.ts';
 import type { KubeObject } from './wire.ts';
 
@@ -8,5 +9,6 @@ export const ResourceQuota = defineResource<ResourceQuota>()({
   id: 'v1/ResourceQuota',
   plural: 'resourcequotas',
   namespaced: true,
+  describe: describeApplied,
   hasStatus: true,
 });

@@ -1,4 +1,5 @@
 import type { V1Service } from '@kubernetes/client-node';
+import { describeApplied } from './applied.ts';
 import { defineResource } from './resource.ts';
 import type { KubeObject } from './wire.ts';
 
@@ -8,6 +9,7 @@ export const Service = defineResource<Service>()({
   id: 'v1/Service',
   plural: 'services',
   namespaced: true,
+  describe: describeApplied,
   hasStatus: true,
   everywhere: true,
   requires: ['spec'],

@@ -15,8 +15,58 @@ export const verdicts = ['fail', 'error', 'inconclusive', 'pass', 'not-applicabl
  */
 export type Verdict = (typeof verdicts)[number];
 
+/** A command that removes the cause of a finding. */
+export interface Fix {
+  /** One line for a shell. The line names the context and the kubeconfig that the run named. */
+  readonly command: string;
+  /** The Node on which the command has to run. Absent: where kubectl runs. */
+  readonly node?: string;
+  /** Values that a person must supply. The command has `<IMAGE>` for `IMAGE`, and fails until that is replaced. */
+  readonly inputs?: readonly string[];
+  /** What the command costs. */
+  readonly warning?: string;
+}
+
+/** A value that was changed. `from` is absent if the field was added, and `to` if the field was removed. */
+export interface ChangedField {
+  /** An item of a list has its name or its index: `spec.containers[cart].image`. */
+  readonly path: string;
+  readonly from?: string;
+  readonly to?: string;
+}
+
+/** The last change of an object. The change is not always the cause of the finding. */
+export interface Change {
+  readonly on: Ref;
+  /** The evidence that shows the change. `managedFields` has no values. */
+  readonly source: 'revision' | 'last-applied' | 'history' | 'managedFields';
+  /** RFC 3339. Absent if the evidence does not tell. */
+  readonly at?: string;
+  /** The field manager, such as `kubectl-edit`. Absent if the evidence does not tell. */
+  readonly by?: string;
+  readonly revision?: { readonly from: number; readonly to: number; readonly isFromReady: boolean };
+  /** At most ten fields. Fields that can cause the finding come first. */
+  readonly fields: readonly ChangedField[];
+  /** The number of all changed fields. */
+  readonly count: number;
+}
+
+/** What a person can do about a finding. */
+export interface Remedy {
+  readonly change?: Change;
+  readonly fix?: Fix;
+  /** A command that only reads. */
+  readonly look?: string;
+  /** The Node on which `look` has to run. Absent: where kubectl runs. */
+  readonly lookNode?: string;
+  /** Sentences. */
+  readonly advice?: string;
+  /** `fix`, or else `advice` and `look`, in one line. The text of a plugin's command is only here. */
+  readonly repair?: string;
+}
+
 /** One problem on one object. */
-export interface Finding {
+export interface Finding extends Remedy {
   /** Consists of the check, the object or its controller, the message and the key. Equal in every run and format. */
   readonly id: string;
   /** The object with the problem. If a controller created the object, the topmost controller, such as a Deployment. */
@@ -37,8 +87,6 @@ export interface Finding {
   readonly data: Readonly<Record<string, string | number>>;
   readonly severity: Severity;
   readonly confidence: 'confirmed' | 'suspected';
-  /** How to repair the problem, in one line: a command, or a sentence. Absent if the check does not say. */
-  readonly repair?: string;
   /** When the problem began, RFC 3339. Absent if the evidence does not tell. */
   readonly since?: string;
   /** A finding younger than its grace is unsettled. The check then neither passes nor fails. */

@@ -3,6 +3,7 @@ import type { AnyObject } from '../evidence/table.ts';
 import type { Ref } from '../resources/resource.ts';
 import type { Gap } from '../results/gap.ts';
 import type { Severity } from '../results/severity.ts';
+import type { Repair } from '../sdk/commands.ts';
 
 /** A finding on one object, before the findings on one controller are joined. */
 export interface ObjectFinding {
@@ -12,8 +13,13 @@ export interface ObjectFinding {
   readonly data: Readonly<Record<string, string | number>>;
   readonly severity: Severity;
   readonly confidence: 'confirmed' | 'suspected';
-  /** The template of the repair. `repairOf` fills in the values. */
+  /** The template of the repair, without its values. */
   readonly repair: string | undefined;
+  /** The function of the report that builds `commands`. Undefined after the call. */
+  readonly buildCommands?: ((reader: unknown) => Repair | undefined) | undefined;
+  readonly commands?: Repair | undefined;
+  /** Fields whose change can cause the problem. */
+  readonly fields: readonly string[];
   readonly on: Ref;
   /** The object `on`, from which the controller is known. Undefined if the object does not exist or was not read. */
   readonly object: AnyObject | undefined;

@@ -323,7 +323,7 @@ export class Examiner implements Examination {
     if (known.count++ === 0) this.#skipped.set(skipped, known);
   }
 
-  /** Adds related objects and lines of evidence to the findings of one subject. */
+  /** Adds related objects, lines of evidence and commands to the findings of one subject. */
   #enriched({ object, table, reports = [] }: Subject, findings: readonly ObjectFinding[]): readonly ObjectFinding[] {
     const { reader } = this.#evidence;
     // Lines and related objects are added one by one. So those before a gap are kept.
@@ -339,7 +339,11 @@ export class Examiner implements Examination {
       });
       const uniqueLines = [...new Set([...gapLines, ...linesOfCheck])];
       const evidence = uniqueLines.slice(0, maxLines).map(line => String(line).slice(0, longestLine));
-      return { ...finding, related, evidence };
+      let commands: ObjectFinding['commands'];
+      this.#linesOf(table, () => {
+        commands = finding.buildCommands?.(reader);
+      });
+      return { ...finding, related, evidence, commands, buildCommands: undefined };
     });
   }
 

@@ -1,6 +1,7 @@
 import type { FindingTime } from '../evidence/finding-time.ts';
 import { type Interval, isOlder } from '../evidence/interval.ts';
 import type { AnyObject } from '../evidence/table.ts';
+import { placeholder } from '../repairs/template.ts';
 import type { Ref } from '../resources/resource.ts';
 import type { AnyCheck, Circumstances, Message } from '../sdk/check.ts';
 import { ifSeen } from '../sdk/define-check.ts';
@@ -10,7 +11,6 @@ import { parseDuration } from '../text/duration.ts';
 import type { ObjectFinding } from './examination.ts';
 import type { ExamineOptions } from './examine-options.ts';
 import { configuredGrace } from './parse-options.ts';
-import { placeholder } from './repair.ts';
 import { Misuse, type Subject } from './subject.ts';
 
 /** The third argument of `report`. */
@@ -65,7 +65,9 @@ export class FindingBuilder {
       data,
       severity: message.severity ?? this.#check.severity,
       confidence: message.confidence ?? 'confirmed',
-      repair: this.#repairOf(at.repair ? { ...message, repair: at.repair } : message, data, id),
+      repair: this.#repairOf(typeof at.repair === 'string' ? { ...message, repair: at.repair } : message, data, id),
+      buildCommands: typeof at.repair === 'function' ? at.repair : undefined,
+      fields: at.fields ?? this.#check.fields ?? [],
       on: at.on ?? subject.ref,
       object: at.on ? this.#findObject(at.on) : subject.object,
       key: at.key,

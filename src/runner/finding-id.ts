@@ -1,8 +1,9 @@
-import { GapError } from '../evidence/gap-error.ts';
 import type { AnyObject } from '../evidence/table.ts';
-import { deploymentAbove, ownerOf } from '../resources/owner-of.ts';
+import { controllerOf } from '../resources/controller-of.ts';
+import type { Pod } from '../resources/pod.ts';
 import type { Ref } from '../resources/resource.ts';
 import { formatRef, toRef } from '../resources/to-ref.ts';
+import { ifSeen } from '../sdk/define-check.ts';
 import type { ObjectFinding } from './examination.ts';
 
 /**
@@ -25,49 +26,15 @@ export interface TopController {
   readonly node?: string;
 }
 
-/**
- * The controller at the top of an object's owners: the Deployment of a Pod, not its ReplicaSet. A rollout does not
- * change the name of the Deployment. For an object without an owner, returns the object itself.
- *
- * The id of a finding must not depend on other evidence. So this function does not read the ReplicaSet or the Job.
- * Their names contain the name of the Deployment or CronJob.
- */
+/** The controller of an object, for the id of a finding. A rollout does not change this controller. */
 export function topControllerOf(object: AnyObject): TopController {
-  try {
-    return controllerOf(object);
-  } catch (error) {
-    // If the recording hides the owner, the finding is about the object itself.
-    if (error instanceof GapError) return { on: toRef(object) };
-    throw error;
-  }
-}
-
-function controllerOf(object: AnyObject): TopController {
-  const owner = ownerOf(object);
-  // A Node owns mirror Pods such as `etcd-worker-1`. The name of the Pod tells more than the name of the Node.
-  if (!owner || owner.kind === 'Node') return { on: toRef(object) };
-  const { kind, namespace, name } = owner;
-  const deployment = deploymentAbove(owner, object);
-  if (deployment) return { on: deployment };
-  if (kind === 'Job') {
-    const cronJob = cronJobOf(name, object.metadata.creationTimestamp);
-    if (cronJob) return { on: { kind: 'CronJob', namespace, name: cronJob } };
-  }
-  if (kind === 'DaemonSet') {
-    const node = (object as { readonly spec?: { readonly nodeName?: string } }).spec?.nodeName;
-    return node ? { on: owner, node } : { on: owner };
-  }
-  return { on: owner };
-}
-
-/**
- * Job `backup-29384756` belongs to CronJob `backup` if the number is its scheduled time, in minutes since 1970. The Job
- * was then created on the same day.
- */
-function cronJobOf(job: string, created: string | undefined): string | undefined {
-  const [, cronJob, minutes] = /^(.+)-(\d{8})$/.exec(job) ?? [];
-  if (!cronJob || !created) return undefined;
-  const day = 86_400_000;
-  const scheduled = Number(minutes) * 60_000;
-  return Math.abs(scheduled - Date.parse(created)) < day ? cronJob : undefined;
+  // If the recording hides the owner, the finding is about the object itself.
+  return ifSeen(
+    () => {
+      const on = controllerOf(object);
+      const node = on.kind === 'DaemonSet' && object.kind === 'Pod' ? (object as Pod).spec?.nodeName : undefined;
+      return node ? { on, node } : { on };
+    },
+    { on: toRef(object) },
+  );
 }

@@ -1,82 +1,141 @@
-import type { Ref } from '../resources/resource.ts';
+import { type Earlier, earlier } from '../documents/earlier.ts';
+import type { AnyObject, Table } from '../evidence/table.ts';
+import { groupBy } from '../group-by.ts';
+import { changeOf, type FoundChange, type Past, type Symptom } from '../repairs/changes.ts';
+import { ownershipOf } from '../repairs/ownership.ts';
+import { isComplete, type ReportedRepair, remedyOf } from '../repairs/remedy.ts';
+import { deletes } from '../repairs/shell-line.ts';
+import {
+  type AnyResource,
+  ControllerRevision,
+  DaemonSet,
+  Deployment,
+  kindOf,
+  Pod,
+  type Ref,
+  ReplicaSet,
+  StatefulSet,
+} from '../resources/index.ts';
+import { toRef } from '../resources/to-ref.ts';
+import type { Cause } from '../results/cause.ts';
+import type { CheckResult, Finding } from '../results/result.ts';
+import type { Repair } from '../sdk/commands.ts';
+import { ifSeen } from '../sdk/define-check.ts';
+import { workloadOf } from '../sdk/repairs.ts';
+import type { Evidence } from './collect.ts';
 import type { ObjectFinding } from './examination.ts';
-import { topControllerOf } from './finding-id.ts';
+import type { ExaminedCheck } from './examine.ts';
+import { findingId } from './finding-id.ts';
+import type { RunOptions } from './run-options.ts';
 
-/** Controllers that a person changes with kubectl. Other owners, such as the resource of an operator, need other tools. */
-const controllers = new Set([
-  'Deployment',
-  'StatefulSet',
-  'DaemonSet',
-  'ReplicaSet',
-  'ReplicationController',
-  'Job',
-  'CronJob',
-]);
+/** What a check has said about the repair of a finding. */
+export const reportedRepair = ({ repair, commands, data, on, object, confidence }: ObjectFinding): ReportedRepair => ({
+  template: repair,
+  commands,
+  data,
+  object: (object && ifSeen(() => workloadOf(object))) ?? on,
+  isSuspected: confidence === 'suspected',
+});
 
-/** Matches a placeholder of a repair: `{container}`, `{object.name}`. */
-export const placeholder = /\{(\w+|object\.name|object\.namespace)\}/g;
+/** The member whose text and repair stand for all findings with one id. If one member is settled, the finding is settled. */
+export const exampleOf = (members: readonly ObjectFinding[]): ObjectFinding | undefined =>
+  members.find(({ state }) => state === 'settled') ?? members[0];
 
-/**
- * The repair of a finding, with its values. Each value is filled in once, and is never searched for placeholders. People
- * paste a repair into a shell, so each value is quoted for the place where the value stands.
- */
-export function repairOf(finding: Pick<ObjectFinding, 'repair' | 'data' | 'on' | 'object'>): string | undefined {
-  const { repair, data } = finding;
-  if (repair === undefined) return undefined;
-  const { kind, namespace, name } = repairedObject(finding);
-  const values: Readonly<Record<string, string | number>> = {
-    ...data,
-    'object.name': name,
-    'object.namespace': namespace ?? '',
+interface RepairOptions extends Pick<RunOptions, 'plan' | 'connection' | 'signal' | 'limit'> {
+  readonly evidence: Evidence;
+  readonly examined: readonly ExaminedCheck[];
+  readonly causes: readonly Cause[];
+}
+
+/** Adds to each finding what was changed, who manages its object, and the cluster to its commands. */
+export async function withRepairs(
+  results: readonly CheckResult[],
+  run: RepairOptions,
+): Promise<readonly CheckResult[]> {
+  const { evidence, examined, causes, connection } = run;
+  const all = examined.flatMap(({ entry, examination }) =>
+    examination.reported.map(found => ({ found, ...findingId(entry.id, found) })),
+  );
+  const membersOf = groupBy(all, ({ id }) => id);
+  const roots = new Set(causes.map(({ finding }) => finding));
+  const rootFindings = results.flatMap(({ findings }) => findings.filter(({ id }) => roots.has(id)));
+  await listRevisions(rootFindings, run);
+  const { tables } = evidence;
+  const byKind = groupBy(tables, ({ resource }) => kindOf(resource));
+  const tableOf = (ref: Ref): Table | undefined => byKind.get(ref.kind)?.find(table => table.peek(ref));
+  const find = (ref: Ref): AnyObject | undefined => tableOf(ref)?.peek(ref);
+  const historyOf = (ref: Ref): readonly Parameters<Evidence['documents']['find']>[0][] => {
+    const table = run.plan.allowed.has('history') ? tableOf(ref) : undefined;
+    return table ? [{ document: earlier(table.resource), key: { namespace: ref.namespace, name: ref.name } }] : [];
   };
-  return repair.replace(placeholder, (_, key: string, offset: number) => {
-    const place = placeAfter(repair.slice(0, offset));
-    if (key === 'object') {
-      const namespaceFlag = namespace === undefined ? '' : ` -n ${textAt(place, namespace)}`;
-      return `${textAt(place, kind.toLowerCase())}/${textAt(place, name)}${namespaceFlag}`;
-    }
-    const value = values[key] ?? '';
-    // The name of a Role can begin with a dash. kubectl would take such a name for a flag, even in quotes.
-    const isTakenForFlag = place.beginsArgument && typeof value === 'string' && value.startsWith('-');
-    return isTakenForFlag && !/flag|option|arg/i.test(key) ? 'NAME' : textAt(place, String(value));
-  });
+  await evidence.fetch(rootFindings.flatMap(({ on, related }) => [on, ...related]).flatMap(historyOf));
+  const past: Past = {
+    list: (resource, where) =>
+      ifSeen(() => tables.find(table => table.resource.id === resource.id)?.list(where) as never),
+    earlier: object =>
+      historyOf(toRef(object)).map(
+        want => (evidence.documents.find(want)?.value as Earlier<AnyObject> | undefined)?.object,
+      )[0],
+  };
+  const now = Math.max(...tables.map(({ at }) => at.from).filter(Number.isFinite));
+
+  function repaired(finding: Finding): Finding {
+    const members = (membersOf.get(finding.id) ?? []).map(({ found }) => found);
+    const example = exampleOf(members);
+    if (!example) return finding;
+    const links = referencesOf(example.object, tableOf(example.on));
+    const reported = reportedRepair(example);
+    const problem: Symptom = {
+      objects: [reported.object, ...finding.related, ...links].flatMap(ref => find(ref) ?? []),
+      pods: members.flatMap(({ on }) => (on.kind === 'Pod' ? ((find(on) as Pod | undefined) ?? []) : [])),
+      fields: example.fields,
+      container: example.data['container']?.toString(),
+      since: Date.parse(example.since ?? '') || now,
+      recurs: example.recurs,
+    };
+    // The repair of an effect is the repair of its cause.
+    const found = roots.has(finding.id) ? changeOf(problem, past) : undefined;
+    const commands = chooseRepair(example, found);
+    const target = commands?.fix?.object;
+    const managed =
+      commands?.fix?.node === undefined ? find(target && target.kind !== 'Pod' ? target : reported.object) : undefined;
+    const { fix: _fix, look: _look, lookNode: _node, advice: _advice, repair: _repair, ...rest } = finding;
+    const remedy = remedyOf({ ...reported, commands, ownership: managed && ownershipOf(managed) }, connection);
+    return { ...rest, ...(found && { change: found.change }), ...remedy };
+  }
+  return results.map(result => ({ ...result, findings: result.findings.map(repaired) }));
 }
 
-/** The object that a repair names: the controller of the object with the problem, or this object itself. */
-function repairedObject({ on, object }: Pick<ObjectFinding, 'on' | 'object'>): Ref {
-  const controller = object ? topControllerOf(object).on : on;
-  return controllers.has(controller.kind) ? controller : on;
+/** The objects that an object names, such as the ConfigMaps of a Pod. */
+function referencesOf(object: AnyObject | undefined, table: Table | undefined): readonly Ref[] {
+  try {
+    return (object && table?.resource.links?.(object).references) ?? [];
+  } catch {
+    // Reading a masked value throws. The function `links` of a plugin can throw too.
+    return [];
+  }
 }
 
-/** Where a placeholder stands, as a shell sees the repair. */
-interface Place {
-  /** The quote that is open: `'`, `"`, or the empty text. */
-  readonly quote: string;
-  /** The place is in a sentence or a comment, and no command has begun there. */
-  readonly isProse: boolean;
-  readonly beginsArgument: boolean;
+/** A revision that still runs is known to work. Otherwise, a complete command of the check changes less than an undo. */
+function chooseRepair({ commands, confidence }: ObjectFinding, found: FoundChange | undefined): Repair | undefined {
+  const fix = found?.undo?.fix;
+  if (!fix || (confidence === 'suspected' && deletes(fix))) return commands;
+  if (isComplete(commands) && !found.change.revision?.isFromReady) return commands;
+  return { ...found.undo, look: commands?.look };
 }
 
-/** The place that follows this start of a repair. A sentence begins with a capital letter, and a comment with `#`. */
-function placeAfter(start: string): Place {
-  const unclosed = start.replace(/\\.|'[^']*'|"(?:\\.|[^"\\])*"|(['"]).*/gs, (_, quote = '') => quote);
-  const quote = /['"]$/.exec(unclosed)?.[0] ?? '';
-  const [prose] = /^[A-Z].*|\s#\s.*/s.exec(start) ?? [];
-  const isProse = prose !== undefined && !/\b(?:kubectl|kubeadm|helm) /.test(prose);
-  return { quote, isProse, beginsArgument: !isProse && quote === '' && start.endsWith(' ') };
-}
+/** The lists that show the revisions of a workload, by its kind. */
+const revisionLists: Readonly<Record<string, readonly AnyResource[]>> = {
+  Deployment: [Deployment, ReplicaSet, Pod],
+  StatefulSet: [StatefulSet, ControllerRevision, Pod],
+  DaemonSet: [DaemonSet, ControllerRevision, Pod],
+};
 
-/**
- * Writes a value so that a shell takes the value as text. Values in prose are quoted too if they have special characters,
- * because people paste the whole line, and zsh has no comments on its command line.
- */
-function textAt({ quote, isProse }: Place, value: string): string {
-  // A line break would end a comment and begin another command.
-  // Reports remove an escape sequence as a whole, so a control character could take the closing quote along.
-  const text = value.replace(/\s+/g, ' ').replace(/\p{Cc}/gu, '\ufffd');
-  // zsh replaces a word that begins with `=` by the path of a program.
-  const isHarmless = isProse ? /^(?!.* [-=])(?!=)[\w ./:@=,+-]+$/.test(text) : /^(?!=)[\w./:@=,+-]+$/.test(text);
-  if (isHarmless) return text;
-  const escaped = text.replaceAll("'", `'\\''`);
-  return quote === "'" ? escaped : `${quote}'${escaped}'${quote}`;
+/** A run of a few checks has not read all these lists. A gap in them only means that no change is shown. */
+async function listRevisions(findings: readonly Finding[], { evidence, signal, limit }: RepairOptions): Promise<void> {
+  if (signal?.aborted || limit?.reached !== undefined) return;
+  const listed = new Set(evidence.tables.map(({ resource }) => resource.id));
+  const wanted = new Set(findings.flatMap(({ on }) => revisionLists[on.kind] ?? []));
+  const missing = [...wanted].filter(({ id }) => !listed.has(id));
+  if (missing.length > 0) await evidence.list(missing);
 }

@@ -1,4 +1,5 @@
 import type { Table } from '../evidence/table.ts';
+import { remedyOf } from '../repairs/remedy.ts';
 import type { Ref } from '../resources/resource.ts';
 import { formatRef, toRef } from '../resources/to-ref.ts';
 import type { RunEvent } from '../results/event.ts';
@@ -12,7 +13,7 @@ import type { ExaminedCheck } from './examine.ts';
 import { type Exemptions, withExemptions } from './exemptions.ts';
 import { findingId } from './finding-id.ts';
 import type { Registered } from './registry.ts';
-import { repairOf } from './repair.ts';
+import { exampleOf, reportedRepair } from './repair.ts';
 
 /** The most undecided objects that a report names for each reason. The report also has their exact count. */
 const maxUndecided = 10;
@@ -93,12 +94,10 @@ function findingsOf(check: string, reported: readonly ObjectFinding[]): readonly
   return [...groups].map(([id, { on, members }]) => joinFindings(id, on, members)).toSorted(worstFirst);
 }
 
-/**
- * Joins findings with the same id to one finding on the object `on`. If one member is settled, the finding is settled.
- */
+/** Joins findings with the same id to one finding on the object `on`. */
 function joinFindings(id: string, on: Ref, members: readonly ObjectFinding[]): Finding {
   // All members have the same message, and so the same severity.
-  const example = members.find(({ state }) => state === 'settled') ?? members[0];
+  const example = exampleOf(members);
   if (!example) throw new Error('a finding without an object');
   const instances = new Map(
     members.map(member => [formatRef(member.on), member.object ? toRef(member.object) : member.on]),
@@ -106,7 +105,6 @@ function joinFindings(id: string, on: Ref, members: readonly ObjectFinding[]): F
   // If the problem has no time of its own, its grace may have begun long before.
   const settles = example.since === undefined ? undefined : example.settles;
   const related = new Map(members.flatMap(member => member.related.map(ref => [formatRef(ref), ref] as const)));
-  const repair = repairOf(example);
   return {
     id,
     on,
@@ -118,7 +116,7 @@ function joinFindings(id: string, on: Ref, members: readonly ObjectFinding[]): F
     data: example.data,
     severity: example.severity,
     confidence: example.confidence,
-    ...(repair !== undefined && { repair }),
+    ...remedyOf(reportedRepair(example)),
     ...(example.since !== undefined && { since: example.since }),
     state: example.state,
     ...(settles !== undefined &&

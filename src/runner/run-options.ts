@@ -1,4 +1,5 @@
 import type { Source } from '../evidence/source.ts';
+import type { NamedCluster } from '../repairs/shell-line.ts';
 import type { BundledPlugin, Fleet } from '../results/event.ts';
 import type { Guide } from '../results/result.ts';
 import type { Pending } from '../sdk/define-plugin.ts';
@@ -20,6 +21,8 @@ export interface RunOptions extends Gate {
   /** Options of a check, parsed, with defaults. */
   readonly optionsOf: (entry: Registered) => Readonly<Record<string, unknown>>;
   readonly bundle: readonly BundledPlugin[];
+  /** The kubeconfig and the context that the user named, for the commands of repairs. */
+  readonly connection?: NamedCluster | undefined;
   readonly fleet?: Fleet | undefined;
   /** The name of the cluster in reports. Default: the name that its source gives. */
   readonly cluster?: string | undefined;

@@ -22,6 +22,7 @@ import { gate } from './gate.ts';
 import { noteOnYoungProblems, notesOnBaseline, notesOnSamples } from './notes.ts';
 import { missingEssentials, notesOnEmptyParts } from './presence.ts';
 import type { Registered } from './registry.ts';
+import { withRepairs } from './repair.ts';
 import { resultsOf } from './report.ts';
 import type { Clock, RunOptions } from './run-options.ts';
 import { nextLook, readsAnyOf } from './settle.ts';
@@ -29,7 +30,7 @@ import { nextLook, readsAnyOf } from './settle.ts';
 const wallClock: Clock = { now: Date.now, sleep: (time, signal) => sleep(time, undefined, { signal }) };
 
 /**
- * Runs a plan over a cluster: collect, examine, settle, gate, explain, report. Verdicts depend on the server's time
+ * Runs a plan over a cluster: collect, examine, settle, gate, explain, repair, report. Verdicts depend on the server's time
  * only. The clock of this machine dates the report and measures waits.
  */
 export async function* run(options: RunOptions): AsyncGenerator<RunEvent> {
@@ -50,8 +51,10 @@ export async function* run(options: RunOptions): AsyncGenerator<RunEvent> {
   yield* documentsRead(evidence, options);
 
   const ungated = resultsOf(examined, evidence.tables, options);
-  const results = gate(ungated, evidence.tables, options);
-  const absent = absentEvidence(options, evidence.tables, results, expected.unknown);
+  const gated = gate(ungated, evidence.tables, options);
+  const absent = absentEvidence(options, evidence.tables, gated, expected.unknown);
+  const causes = explain({ ...options, evidence, examined, results: gated });
+  const results = await withRepairs(gated, { ...options, evidence, examined, causes });
   for (const [i, result] of results.entries()) {
     // The results have the order of `examined`. If there are waivers, a last result is about the waivers themselves.
     const check = examined[i];
@@ -71,7 +74,7 @@ export async function* run(options: RunOptions): AsyncGenerator<RunEvent> {
     type: 'end',
     ended: new Date(clock.now()).toISOString(),
     ...asOf(evidence),
-    causes: explain({ ...options, evidence, examined, results }),
+    causes,
     ...(clusterUid !== undefined && { clusterUid }),
     ...(notes.length > 0 && { notes }),
     ...gateRun(results, { ...options, absent, signal: options.interrupted?.() }),

@@ -14,6 +14,8 @@ interface Proof {
   readonly digest: string;
   /** The results by version of Kubernetes. */
   readonly on: Readonly<Record<string, Counted>>;
+  /** The printed commands that repaired the cluster in the last successful run. Absent: the step `repair` did. */
+  readonly commands?: readonly string[];
 }
 
 /** Proofs by name of the scenario. */
@@ -39,17 +41,19 @@ interface MatrixRow {
 /** Adds the results of new runs to earlier proofs. If a scenario has changed, its earlier proof is dropped. */
 export function addUp(
   scenarios: readonly Pick<FoundScenario, 'name' | 'digest'>[],
-  newRuns: readonly Pick<FinishedScenario, 'scenario' | 'kubernetes' | 'failed'>[],
+  newRuns: readonly Pick<FinishedScenario, 'scenario' | 'kubernetes' | 'failed' | 'commands'>[],
   earlierProofs: Proofs = {},
 ): Proofs {
   const proofs = scenarios.map(({ name, digest }) => {
     const earlier = earlierProofs[name];
     const counts: Record<string, Counted> = earlier?.digest === digest ? { ...earlier.on } : {};
-    for (const { kubernetes, failed } of newRuns.filter(({ scenario }) => scenario === name)) {
+    let commands = earlier?.digest === digest ? earlier.commands : undefined;
+    for (const { kubernetes, failed, commands: printed } of newRuns.filter(({ scenario }) => scenario === name)) {
+      if (!failed) commands = printed;
       const { well, of } = counts[kubernetes] ?? { well: 0, of: 0 };
       counts[kubernetes] = { well: failed ? well : well + 1, of: of + 1 };
     }
-    return [name, { digest, on: counts }] as const;
+    return [name, { digest, on: counts, ...(commands?.length ? { commands } : {}) }] as const;
   });
   return Object.fromEntries(proofs.filter(([, { on }]) => Object.keys(on).length > 0));
 }
@@ -85,17 +89,21 @@ export function matrixOf(
 const total = (counts: readonly Counted[], field: keyof Counted): number =>
   counts.reduce((sum, count) => sum + count[field], 0);
 
-export function printMatrix({ kubernetes, checks }: Matrix): string {
+export function printMatrix({ kubernetes, checks, scenarios }: Matrix): string {
+  const proofs = Object.values(scenarios);
+  const marked = (name: string): string => (scenarios[name]?.commands ? `**${name}**` : name);
   const cell = (row: MatrixRow, version: string): string => {
     const proven = row.proven[version];
     return proven ? `${proven.well === proven.of ? '✔' : '✘'} ${proven.well}/${proven.of}` : '–';
   };
   return [
+    `${proofs.filter(({ commands }) => commands).length} of ${proofs.length} scenarios recover by the printed command. Their names are bold. The others use their own step.`,
+    '',
     `| check | ${kubernetes.join(' | ')} | scenarios |`,
     `| --- | ${kubernetes.map(() => '---').join(' | ')} | --- |`,
     ...checks.map(
       row =>
-        `| ${row.check} | ${kubernetes.map(version => cell(row, version)).join(' | ')} | ${row.reason ?? row.scenarios.join(', ')} |`,
+        `| ${row.check} | ${kubernetes.map(version => cell(row, version)).join(' | ')} | ${row.reason ?? row.scenarios.map(marked).join(', ')} |`,
     ),
     '',
   ].join('\n');

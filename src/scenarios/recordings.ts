@@ -6,6 +6,7 @@ import { writeKubefaultRecording } from '../sources/recording/kubefault-recordin
 import { version } from '../version.ts';
 import { disagreements } from './disagreements.ts';
 import type { FoundScenario } from './find-scenarios.ts';
+import { commandsOf, printedFixes } from './printed-command.ts';
 import { type RunChecksOptions, runChecksOn } from './run-checks.ts';
 import type { FinishedScenario } from './run-scenarios.ts';
 
@@ -36,7 +37,7 @@ export async function recordFault(
   // Whole logs are kept only if the findings need them.
   for (const documents of [whole.map(withShortLog), whole]) {
     await writeKubefaultRecording(draft, { ...broken, version, cluster, target, tables, documents });
-    problems = await replay({ ...found, recording: draft }, options);
+    problems = await replay({ ...found, recording: draft }, options, finished.commands);
     if (problems.length === 0) break;
   }
   await (problems.length === 0 ? rename(draft, found.recording) : rm(draft));
@@ -54,15 +55,19 @@ function withShortLog(read: Read): Read {
   return { ...read, answered: { at, answer: { ...answer, text: lines.slice(-maxLogLines).join('\n'), cut: true } } };
 }
 
-/** Runs all checks on the recording of a scenario. Returns the differences to the expected findings and first cause. */
+/** Runs all checks on the recording of a scenario. Returns the differences to the expected findings, first cause and commands. */
 export async function replay(
   { name, scenario, digest, recording }: FoundScenario,
   options: RunChecksOptions,
+  provenCommands?: readonly string[],
 ): Promise<readonly string[]> {
   const source = await openKubefaultRecording(recording);
   if (!source.target.includes(digest))
     return [`the steps or manifests changed after the recording. Record again: npm run scenarios -- ${name}`];
   const run = await runChecksOn(source, source.manifest.allowed, scenario, options);
   const errors = run.results.flatMap(({ check, error }) => (error ? `${check.id} threw: ${error.message}` : []));
-  return [...errors, ...disagreements(scenario, source.cluster, run)];
+  const printed = commandsOf(printedFixes(run)).join('\n');
+  const proven = provenCommands?.join('\n') ?? printed;
+  const unproven = `expected the proven command "${proven}", found "${printed}". Prove again: npm run scenarios -- ${name}`;
+  return [...errors, ...disagreements(scenario, source.cluster, run), ...(printed === proven ? [] : [unproven])];
 }

@@ -11,6 +11,7 @@ import { allowedByDefault, plan } from '../runner/plan.ts';
 import { completeForRecording } from '../runner/recording-content.ts';
 import type { Registered } from '../runner/registry.ts';
 import { run } from '../runner/run.ts';
+import type { RunOptions } from '../runner/run-options.ts';
 import type { Pending } from '../sdk/define-plugin.ts';
 import { defaultSettings } from '../sdk/settings.ts';
 import { openForRun } from '../sources/live/open-for-run.ts';
@@ -77,7 +78,10 @@ export async function runChecks(
     probeImage,
     nodeAccess: allowed.includes('node-access'),
   });
-  return await runChecksOn(earlier ? withHistory(live, recordingOf(earlier)) : live, allowed, scenario, options);
+  return await runChecksOn(earlier ? withHistory(live, recordingOf(earlier)) : live, allowed, scenario, {
+    ...options,
+    connection: { kubeconfig },
+  });
 }
 
 /** Runs all checks on a live cluster or a recording, and closes the source. */
@@ -85,7 +89,7 @@ export async function runChecksOn(
   source: Source,
   allowed: readonly Capability[],
   scenario: ScenarioSettings,
-  { registered, pending, grace, signal, isRecorded }: RunChecksOptions,
+  { registered, pending, grace, signal, isRecorded, connection }: RunChecksOptions & Pick<RunOptions, 'connection'>,
 ): Promise<ClusterRun> {
   const skip = registered.map(({ id }) => id).filter(id => ofMachine.includes(id) && !(id in scenario.fails));
   const planned = plan(registered, { checks: [], skip, profile: 'all', allowed: new Set(allowed) });
@@ -101,6 +105,7 @@ export async function runChecksOn(
       pending,
       optionsOf: ({ id, check }) => parseOptions(check, scenario.options?.[id]),
       bundle: [],
+      connection,
       failOn: 'low',
       grace,
       settle: settleFor(grace),

@@ -2,13 +2,16 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Kind } from 'kind-node-wrapper';
 import { parseAllDocuments } from 'yaml';
 import { reasonOf } from '../errors.ts';
+import type { Fix } from '../results/result.ts';
 import type { BrokenCluster } from '../testing/define-scenario.ts';
+import { assertClusterWorks } from './cluster-works.ts';
 import { disagreements, unhealthy } from './disagreements.ts';
 import type { FoundScenario } from './find-scenarios.ts';
+import { commandsOf, printedFixes, runPrinted, trials } from './printed-command.ts';
 import { type ClusterRun, type RunChecksOptions, runChecks } from './run-checks.ts';
 import { withoutOthers } from './shared-clusters.ts';
 
-export const phases = ['healthy', 'fault', 'repair'] as const;
+export const phases = ['healthy', 'fault', 'fix', 'repair'] as const;
 export type Phase = (typeof phases)[number];
 
 export interface ScenarioResult {
@@ -23,6 +26,8 @@ export interface ScenarioResult {
     readonly problems: readonly string[];
   };
   readonly broken?: ClusterRun;
+  /** The printed commands that have repaired the cluster. Empty: the first cause has no complete command. */
+  readonly commands?: readonly string[];
 }
 
 export interface ScenarioOptions extends RunChecksOptions {
@@ -55,12 +60,14 @@ export async function runScenario(
   options: ScenarioOptions,
 ): Promise<ScenarioResult> {
   const { name, scenario } = found;
-  const steps = stepsOf(found, cluster, options);
   const took: Partial<Record<Phase, number>> = {};
   /** For each successful phase, the run whose results were as expected. */
   const runs: Partial<Record<Phase, ClusterRun>> = {};
+  const fixes = (): readonly Fix[] => (runs.fault ? printedFixes(runs.fault) : []);
+  const steps = stepsOf(found, cluster, options, fixes);
   try {
     for (const phase of phases) {
+      if (phase === 'fix' && fixes().length === 0) continue;
       options.onPhase?.(name, phase);
       const began = Date.now();
       const limit = Math.min((scenario.within ?? longestPhase) * 1000, options.within ?? Number.POSITIVE_INFINITY);
@@ -69,11 +76,12 @@ export async function runScenario(
       if (problems.length > 0) {
         // A cluster that is used later must not stay broken.
         if (phase !== 'repair' && options.isKept) await steps.repair().catch(() => {});
-        return { scenario: name, took, failed: { phase, waited: seconds, problems } };
+        const printed = phase === 'fix' ? commandsOf(fixes()).map(command => `printed: ${command}`) : [];
+        return { scenario: name, took, failed: { phase, waited: seconds, problems: [...printed, ...problems] } };
       }
       took[phase] = seconds;
     }
-    return { scenario: name, took, ...(runs.fault && { broken: runs.fault }) };
+    return { scenario: name, took, commands: commandsOf(fixes()), ...(runs.fault && { broken: runs.fault }) };
   } finally {
     await steps.deleteNamespace().catch(() => {});
   }
@@ -86,7 +94,8 @@ export async function runScenario(
     try {
       await steps[phase]();
     } catch (error) {
-      return [`a step of ${phase} failed: ${messageOf(error)}`];
+      // A step that removes the fault fails if the printed command has removed the fault.
+      if (phase !== 'repair' || !runs.fix) return [`a step of ${phase} failed: ${messageOf(error)}`];
     }
     for (;;) {
       const started = Date.now();
@@ -108,8 +117,10 @@ export async function runScenario(
       });
       const run = options.others ? withoutOthers(whole, options.others) : whole;
       const problems = phase === 'fault' ? disagreements(scenario, cluster.name, run) : unhealthy(run);
-      if (problems.length === 0) runs[phase] = run;
-      return problems;
+      if (problems.length > 0) return problems;
+      for (const trial of phase === 'fault' ? trials(run) : []) await runPrinted(trial, options.kind, options.signal);
+      runs[phase] = run;
+      return [];
     } catch (error) {
       return [`the cluster could not be examined: ${messageOf(error)}`];
     }
@@ -121,6 +132,7 @@ function stepsOf(
   found: FoundScenario,
   cluster: ClusterAccess,
   options: ScenarioOptions,
+  fixes: () => readonly Fix[],
 ): Readonly<Record<Phase | 'deleteNamespace', () => Promise<void>>> {
   const { name, scenario } = found;
   const healthy = found.healthy && withNodes(found.healthy, cluster.name);
@@ -144,6 +156,13 @@ function stepsOf(
     async fault() {
       if (fault !== undefined) await apply(tools, fault);
       await scenario.fault?.(tools);
+    },
+    async fix() {
+      for (const fix of fixes()) await runPrinted(fix, options.kind, options.signal);
+      await tools.eventually('a cluster that works', async () => {
+        await assertClusterWorks(tools);
+        return await scenario.works?.(tools);
+      });
     },
     async repair() {
       if (scenario.repair) {

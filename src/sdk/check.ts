@@ -3,6 +3,7 @@ import type { AnyResource, Ref } from '../resources/resource.ts';
 import type { Relation } from '../results/cause.ts';
 import type { Severity } from '../results/severity.ts';
 import type { Duration } from '../text/duration.ts';
+import type { Repair } from './commands.ts';
 import type { Of, Reader } from './reader.ts';
 import type { Settings } from './settings.ts';
 
@@ -43,8 +44,12 @@ type DataOf<M extends Messages, Id extends keyof M> = {
     | RepairPlaceholder<RepairOf<M[Id | EscalationOf<M, Id>]>>]: string | number;
 };
 /** A report that replaces another report: the id of a message, its data, and optionally more about the finding. */
-type Replacement<M extends Messages> = {
-  [Id in keyof M & string]: readonly [message: Id, data: DataOf<M, Id>, at?: Pick<At, 'since' | 'notCausedBy'>];
+type Replacement<M extends Messages, Everything> = {
+  [Id in keyof M & string]: readonly [
+    message: Id,
+    data: DataOf<M, Id>,
+    at?: Pick<Circumstances<M, Everything>, 'since' | 'notCausedBy' | 'repair' | 'fields'>,
+  ];
 }[keyof M & string];
 
 /**
@@ -91,6 +96,8 @@ export interface At {
   readonly notCausedBy?: readonly string[];
   /** Replaces the repair of the message, if that repair does not suit this object. Has the same placeholders. */
   readonly repair?: string | undefined;
+  /** Replaces the `fields` of the check. */
+  readonly fields?: readonly string[] | undefined;
   /** The field path of the problem in the object: `['spec', 'ports', 0, 'targetPort']`. */
   readonly path?: readonly (string | number)[];
 }
@@ -99,7 +106,12 @@ export interface At {
  * Everything that a report can add to its message. If a function here cannot see its evidence, the finding still
  * stands.
  */
-export interface Circumstances<M extends Messages, Everything> extends Omit<At, 'related'> {
+export interface Circumstances<M extends Messages, Everything> extends Omit<At, 'related' | 'repair'> {
+  /**
+   * Builds the commands that repair this object. The function can also read what the check `enriches`. If it meets a gap
+   * or returns undefined, the `repair` of the message counts. A text replaces the `repair` of the message.
+   */
+  readonly repair?: string | ((reader: Everything) => Repair | undefined) | undefined;
   /**
    * Other objects that are involved. Use a function if these objects have to be read first. The function can also read
    * what the check `enriches`. A gap there changes no verdict. If the function is a generator, the objects that were
@@ -111,7 +123,7 @@ export interface Circumstances<M extends Messages, Everything> extends Omit<At, 
    * Undefined keeps this report. If the further evidence has a gap, this report stands, and the gap counts for the
    * check.
    */
-  readonly instead?: () => Replacement<M> | undefined;
+  readonly instead?: () => Replacement<M, Everything> | undefined;
   /**
    * Does another healthy object do the same work as the subject? If not, the message that `escalates` this message
    * replaces it. If the answer cannot be seen, the milder message stands, and the gap counts for the check.
@@ -224,13 +236,18 @@ export interface Check<
   readonly options?: O;
   readonly messages: M;
   /**
-   * How to repair the problem, in one line: a command, or a sentence that says what to do. Reports show this line below
-   * the finding. A message can have a repair of its own.
+   * What to do about the problem, in sentences. The data of the report replaces `{name}`, and `{object.name}` and
+   * `{object.namespace}` name the object. A message can have a repair of its own, and a report can add commands.
    *
-   * `{object}` becomes `deployment/web -n shop`, `{object.name}` becomes `web`, and `{object.namespace}` becomes `shop`.
-   * Words in capitals are values that the reader has to choose: `kubectl set image {object} {container}=IMAGE`.
+   * A text that begins in lower case is the template of a command. `{object}` becomes `deployment/web -n shop`.
    */
   readonly repair?: string;
+  /**
+   * Fields whose change can cause this problem: `resources.requests`, `selector`. A name matches at any depth.
+   * `container.image` is the image of the container that the data of the report names. If the last change touched such a
+   * field, the report offers to undo the change.
+   */
+  readonly fields?: readonly string[];
   /**
    * Ids of checks whose findings can explain a finding of this check. The value says how the two objects must be
    * related. A list names alternatives.

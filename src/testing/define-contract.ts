@@ -11,6 +11,11 @@ export interface Expected<Id extends string> {
   readonly text?: string;
   /** All lines of evidence below the finding. Undefined: any lines. */
   readonly evidence?: readonly string[];
+  /** The command that repairs, as reports print it. `null`: the finding has none. Undefined: any command. */
+  readonly fix?: string | null;
+  /** The command that only reads, like `fix`. */
+  readonly look?: string | null;
+  readonly advice?: string;
 }
 
 /**

@@ -42,6 +42,8 @@ export interface ExpectedFinding {
  *
  * - healthy: `healthy.yaml` is applied, and the run waits for its workloads. Then the step `healthy` runs.
  * - fault: `fault.yaml` is applied. Then the step `fault` runs.
+ * - fix: if the first cause has a complete command, the command runs as printed. The cluster must then work again, and
+ *   all checks must pass.
  * - repair: the step `repair` runs. If there is no such step, objects that only `fault.yaml` has are deleted. Then
  *   `healthy.yaml` is applied again.
  *
@@ -66,6 +68,12 @@ export interface Scenario {
   /** Runs after healthy.yaml is applied and its workloads are ready. */
   readonly healthy?: Step;
   readonly fault?: Step;
+  /**
+   * Tests that what the fault broke works again after the printed command. The step is repeated until it neither throws
+   * nor returns false. Every scenario also tests its Nodes, workloads, Services and claims.
+   */
+  readonly works?: Step;
+  /** Restores the cluster. After a printed command, the step may fail, because the fault is gone. */
   readonly repair?: Step;
   /**
    * Capabilities that the checks need beyond the default capabilities. If `history` is allowed, the broken cluster and

@@ -154,20 +154,25 @@ function assertResultMatchesContract(tested: TestedCheck, fixture: string, verdi
   ok(result.verdict === verdict, `the verdict is ${result.verdict}: ${explain(result)}`);
   if (verdict !== 'fail') return;
   const expected = (tested.contract.fail as Record<string, readonly Expected<string>[]>)[fixture] ?? [];
-  const found = result.findings.map(finding => ({ ...finding, on: formatRef(finding.on) }));
+  const found = result.findings.map(finding => ({
+    ...finding,
+    on: formatRef(finding.on),
+    fix: finding.fix?.command ?? null,
+    look: finding.look ?? null,
+  }));
   const nameOf = ({ on, message }: Expected<string>): string => `${on} ${message}`;
   assertNone([
     ...minus(expected.map(nameOf), found.map(nameOf)).map(name => `not found: ${name}`),
     ...minus(found.map(nameOf), expected.map(nameOf)).map(name => `found, but not in the contract: ${name}`),
   ]);
   for (const finding of expected)
-    for (const field of ['text', 'evidence'] as const) {
+    for (const field of ['text', 'evidence', 'fix', 'look', 'advice'] as const) {
       const wanted = JSON.stringify(finding[field]);
       const actual = found
         .filter(other => nameOf(other) === nameOf(finding))
         .map(other => JSON.stringify(other[field]));
       ok(
-        !finding[field] || actual.includes(wanted),
+        finding[field] === undefined || actual.includes(wanted),
         `no finding of ${finding.on} reads ${wanted}; found: ${actual.join(', ')}`,
       );
     }

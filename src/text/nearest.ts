@@ -23,3 +23,24 @@ export function nearestHint(name: string, known: readonly string[]): string {
   const best = nearest(name, known);
   return best ? `; the nearest is ${best}` : '';
 }
+
+/**
+ * The existing name that a misspelt name stands for. A command can use the answer, so the rule is strict: exactly one name
+ * differs in a letter or two, in case or in separators. Names that differ in a number, such as `db-1` and `db-2`, are
+ * different things.
+ */
+export function misspelt(name: string, existing: readonly string[]): string | undefined {
+  const letters = (text: string): string => text.toLowerCase().replace(/[-_.]/g, '');
+  const digits = (text: string): string => text.replace(/\D/g, '');
+  const isSimilar = (other: string): boolean => {
+    const [a, b] = [letters(name), letters(other)];
+    const shortest = Math.min(a.length, b.length);
+    const mayBeSwapped = shortest >= 3 && sortedLetters(a) === sortedLetters(b);
+    const most = shortest >= 10 || mayBeSwapped ? 2 : Number(shortest >= 3);
+    // In `cache-a` and `cache-b`, the letter counts like a number.
+    const isNumbered = /[-_.][a-z]$/i.test(name) && name.slice(0, -1) === other.slice(0, -1);
+    return other !== name && digits(a) === digits(b) && !isNumbered && distance(a, b) <= most;
+  };
+  const similar = [...new Set(existing)].filter(isSimilar);
+  return similar.length === 1 ? similar[0] : undefined;
+}

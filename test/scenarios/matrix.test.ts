@@ -25,7 +25,9 @@ t.test('each check has a result for each version, from all scenarios that prove 
   t.same(matrix.kubernetes, ['v1.34.3', 'v1.33.4'], 'the newest first');
   t.equal(
     printMatrix(matrix),
-    `| check | v1.34.3 | v1.33.4 | scenarios |
+    `0 of 2 scenarios recover by the printed command. Their names are bold. The others use their own step.
+
+| check | v1.34.3 | v1.33.4 | scenarios |
 | --- | --- | --- | --- |
 | node/c | – | – | kind has no cloud |
 | service/a | ✔ 1/1 | ✔ 1/1 | typo |

@@ -8,11 +8,12 @@ import { replay } from '../../src/scenarios/recordings.ts';
 
 const { plugins, registered, pending } = await loadBundle({ config: false });
 const scenarios = await findScenarios(plugins);
+const { scenarios: proofs } = JSON.parse(readFileSync(join(packageRoot, 'clusters/scenarios/matrix.json'), 'utf8'));
 const options = { registered, pending, grace: 0, signal: new AbortController().signal };
 
-t.test('the recording of each scenario gives its findings and its first cause', async t => {
+t.test('the recording of each scenario gives its findings, its first cause and its proven command', async t => {
   for (const found of scenarios)
-    if (existsSync(found.recording)) t.same(await replay(found, options), [], found.name);
+    if (existsSync(found.recording)) t.same(await replay(found, options, proofs[found.name]?.commands), [], found.name);
     else t.fail(`${found.name} has no recording: npm run scenarios -- ${found.name}`);
 });
 
@@ -27,7 +28,6 @@ t.test('a replay notices a missing finding, a wrong first cause and changed step
 });
 
 t.test('each scenario has passed on a real cluster since its last change', async t => {
-  const { scenarios: proofs } = JSON.parse(readFileSync(join(packageRoot, 'clusters/scenarios/matrix.json'), 'utf8'));
   const isProven = ({ name, digest }: any): boolean =>
     proofs[name]?.digest === digest && Object.values<any>(proofs[name].on).some(({ well }) => well > 0);
   t.same(

@@ -1,16 +1,16 @@
 import { join } from 'node:path';
 import t from 'tap';
 import builtin from '../../checks/index.ts';
-import type { Collected } from '../../src/evidence/table.ts';
-import { builtinChecks } from '../../src/plugins/load-contracts.ts';
-import { judge } from '../../src/testing/judge.ts';
-import { loadFixtures } from '../../src/testing/load-fixtures.ts';
 import { documentGap, nameOf } from '../../src/evidence/document-table.ts';
 import { anytime } from '../../src/evidence/interval.ts';
 import type { Source } from '../../src/evidence/source.ts';
+import type { Collected } from '../../src/evidence/table.ts';
+import { builtinChecks } from '../../src/plugins/load-contracts.ts';
 import type { AnyResource } from '../../src/resources/resource.ts';
 import type { GapReason } from '../../src/results/gap.ts';
 import { worst } from '../../src/results/severity.ts';
+import { judge } from '../../src/testing/judge.ts';
+import { loadFixtures } from '../../src/testing/load-fixtures.ts';
 import { random } from '../random.ts';
 import { openScenario, scenarios } from './recorded-runs.ts';
 
@@ -69,7 +69,7 @@ t.setTimeout(600_000);
 
 t.test('a team without Nodes learns that a Ready Pod cannot resolve the name of a Service', async t => {
   const id = 'config/dependency-name-unresolvable';
-  const objects = (await loadFixtures(join(builtinChecks, id, 'fixtures')))['fail-log-of-healthy-pod'] ?? [];
+  const objects = (await loadFixtures(join(builtinChecks, id, 'fixtures'))).get('fail-log-of-healthy-pod') ?? [];
   const gap = { of: 'v1/Node', reason: 'forbidden', detail: 'refused' } as const;
   const change = (list: Collected) => (list.resource.id === gap.of ? { ...list, objects: [], gap } : list);
   t.equal(judge(builtin.checks[id] as any, objects, {}, { change }).result.verdict, 'fail');

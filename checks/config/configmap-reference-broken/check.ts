@@ -9,12 +9,15 @@ import {
   livePodsOf,
   type PodSpec,
   podSpecOf,
+  type Reader,
+  type Repair,
   wantsPods,
   workloads,
 } from 'kubefault/sdk';
 import { missingPart } from './facts.ts';
+import { repairOf } from './repair.ts';
 
-const create = 'kubectl create configmap {configMap} -n {object.namespace} --from-literal={firstKey}=VALUE' as const;
+const restore = 'Apply the manifest of ConfigMap {configMap} again, or correct its name in the Pod template.' as const;
 
 export default defineCheck({
   version: 1,
@@ -34,19 +37,20 @@ export default defineCheck({
     },
   },
   messages: {
-    missing: { text: 'needs ConfigMap {configMap}, which does not exist ({places})', repair: create },
+    missing: { text: 'needs ConfigMap {configMap}, which does not exist ({places})', repair: restore },
     keyMissing: 'needs key {key}, which ConfigMap {configMap} does not have ({places})',
     missingAtNextStart: {
       text: 'needs ConfigMap {configMap} at its next start, but the ConfigMap does not exist ({places})',
       severity: 'medium',
-      repair: create,
+      repair: restore,
     },
     keyMissingAtNextStart: {
       text: 'needs key {key} at its next start, but ConfigMap {configMap} does not have the key ({places})',
       severity: 'medium',
     },
   },
-  repair: 'kubectl edit configmap {configMap} -n {object.namespace}  # add the missing key under data',
+  repair: 'Add key {key} to ConfigMap {configMap}, or correct the key in the Pod template.',
+  fields: ['configMapKeyRef', 'configMapRef', 'configMap'],
   causedBy: {
     'control-plane/namespace-stuck-terminating': 'same-namespace',
     'access/root-ca-configmap-missing': 'same-namespace',
@@ -79,7 +83,9 @@ export default defineCheck({
       const data = { configMap, key: key ?? '', firstKey, places: references.map(({ place }) => place).join(', ') };
       const since = pod && !started ? condition(pod, 'ContainersReady')?.lastTransitionTime : undefined;
       const notCausedBy = configMap === 'kube-root-ca.crt' ? [] : ['access/root-ca-configmap-missing'];
-      const at = { key: id, since, related: [{ kind: 'ConfigMap', namespace, name: configMap }], notCausedBy };
+      const repair = (reader: Reader<typeof ConfigMap>): Repair | undefined =>
+        repairOf(object, { name: configMap, key }, reader);
+      const at = { key: id, since, related: [{ kind: 'ConfigMap', namespace, name: configMap }], notCausedBy, repair };
       if (key === undefined) report(later ? 'missingAtNextStart' : 'missing', data, at);
       else report(later ? 'keyMissingAtNextStart' : 'keyMissing', data, at);
     }

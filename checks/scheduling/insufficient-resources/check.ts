@@ -9,7 +9,8 @@ import {
   unscheduledSince,
   waitsForSpareRoom,
 } from 'kubefault/sdk';
-import { byShortage, largestRequest, linesOfResources } from './facts.ts';
+import { byShortage, linesOfResources } from './facts.ts';
+import { largestRequest, lowerRequest } from './repair.ts';
 
 export default defineCheck({
   version: 3,
@@ -24,14 +25,14 @@ export default defineCheck({
   messages: {
     full: {
       text: 'is unschedulable on {nodes} that it may run on; the best fit {closest} has insufficient resources: {shortages}',
-      repair: 'kubectl set resources {object} -c {container} --requests={resource}=VALUE  # or add a Node',
+      repair: 'Add a Node, or lower the {resource} request of container {container}.',
     },
     neverFits: {
       text: 'is unschedulable even on an empty Node; the best fit {largest} has insufficient resources: {shortages}',
-      repair:
-        'kubectl set resources {object} -c {container} --requests={resource}=VALUE  # or add a Node with more {resource}',
+      repair: 'Add a Node with more {resource}, or lower the request of container {container}.',
     },
   },
+  fields: ['resources'],
   causedBy: {
     'workload/pod-evicted': 'predecessor',
     'node/not-ready': 'related',
@@ -57,7 +58,7 @@ export default defineCheck({
     if (isKnown && largest && largest.tooSmall.length > 0) {
       const shortages = formatShortages(largest.tooSmall, 'allocatable');
       const data = { shortages, largest: largest.node.metadata.name, ...largestRequest(pod, largest.tooSmall) };
-      return report('neverFits', data, { since });
+      return report('neverFits', data, { since, repair: () => lowerRequest(pod, largest.tooSmall) });
     }
     if (isKnown && waitsForSpareRoom(pod)) return skip('has a negative priority, and waits for spare room');
     // These Nodes have enough resources, but have an untolerated taint or have reached their Pod limit.
@@ -65,7 +66,7 @@ export default defineCheck({
     const related = all.filter(hasRoom).map(({ node }) => toRef(node));
     const [nodes, shortages] = [plural(open.length, 'Node'), formatShortages(closest.lacks, 'free')];
     const data = { nodes, closest: closest.node.metadata.name, shortages, ...largestRequest(pod, closest.lacks) };
-    report('full', data, { since, related });
+    report('full', data, { since, related, repair: () => lowerRequest(pod, closest.lacks) });
   },
 
   evidence: (pod, { derive, list }) => linesOfResources(pod, derive(candidates).for(pod), list),

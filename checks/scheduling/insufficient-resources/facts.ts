@@ -1,8 +1,6 @@
 import { Pod } from 'kubefault/resources';
 import {
-  amountsOf,
   type Candidate,
-  type Container,
   formatAmounts,
   formatRef,
   formatShortages,
@@ -25,18 +23,6 @@ export const byShortage =
 
 const worst = (shortages: readonly Shortage[]): number =>
   Math.max(0, ...shortages.map(({ wanted, there }) => Number(wanted - there) / Number(wanted)));
-
-/** The first scarce resource that a container can request, and the container that requests the most of it. */
-export function largestRequest(
-  { spec }: Pod,
-  scarce: readonly Shortage[],
-): { readonly resource: string; readonly container: string } {
-  const resource = scarce.find(({ resource }) => resource !== 'pods')?.resource ?? 'cpu';
-  const amountOf = ({ resources }: Container): bigint => amountsOf(resources?.requests).get(resource) ?? 0n;
-  const [first, ...others] = spec?.containers ?? [];
-  const largest = others.reduce((a, b) => (a && amountOf(a) >= amountOf(b) ? a : b), first);
-  return { resource, container: largest?.name ?? 'CONTAINER' };
-}
 
 /** The evidence lists at most this many Nodes, and at most this many Pods. */
 const maxListed = 5;

@@ -1,6 +1,7 @@
 import { APIService, Cluster, Node, Pod } from 'kubefault/resources';
-import { defineCheck, isControlPlaneNode, isEksAutoMode, later, notWaiting, plural, toRef } from 'kubefault/sdk';
+import { defineCheck, isEksAutoMode, later, notWaiting, plural, toRef } from 'kubefault/sdk';
 import { countReasons, isMadeOnDemand, refusalOf } from './facts.ts';
+import { openNodes } from './repair.ts';
 
 const onDemand = 'gets new Nodes when Pods need them';
 
@@ -31,7 +32,7 @@ export default defineCheck({
     none: 'has no schedulable Node for ordinary Pods: {reasons}',
     tooFew: 'has only {open} of {wanted} required schedulable Nodes: {reasons}',
   },
-  repair: 'kubectl uncordon {node}  # if the Node is tainted: kubectl taint nodes {node} {taint}-',
+  repair: 'Repair the Nodes, or add a Node.',
   causedBy: {
     'node/cloud-provider-uninitialized': 'related',
     'node/not-ready': 'related',
@@ -62,13 +63,10 @@ export default defineCheck({
     const repairable = refusing.filter(({ isOfCondition }) => isOfCondition);
     const mayRecover = open + refusing.filter(refusal => refusal.mayRecover).length >= options.minSchedulable;
     // The check node/cloud-provider-uninitialized names the cause, and has the same grace.
-    const at = { since, grace: mayRecover ? '5m' : '0s', related: repairable.map(({ node }) => toRef(node)) } as const;
-    // Prefer a worker that a person has cordoned or tainted.
-    const closed = refusing.find(({ node, mayRecover }) => !mayRecover && !isControlPlaneNode(node)) ?? refusing[0];
-    const { node, taint = 'TAINT' } = closed ?? {};
-    const data = { reasons, node: node?.metadata.name ?? 'NODE', taint };
-    if (open === 0) report('none', data, at);
-    else report('tooFew', { open, wanted: options.minSchedulable, ...data }, at);
+    const related = repairable.map(({ node }) => toRef(node));
+    const at = { since, grace: mayRecover ? '5m' : '0s', related, repair: () => openNodes(refusing) } as const;
+    if (open === 0) report('none', { reasons }, at);
+    else report('tooFew', { open, wanted: options.minSchedulable, reasons }, at);
   },
 
   *evidence(_, { list }, options) {

@@ -14,9 +14,12 @@ import {
 
 const cordon = 'node.kubernetes.io/unschedulable';
 const unready = /^node\.kubernetes\.io\/(not-ready|unreachable)$/;
+/** Controllers set these taints while they prepare or remove a Node. */
+const ofControllers =
+  /ByClusterAutoscaler$|^karpenter\.sh\/|not-ready$|uninitialized$|out-of-service$|^eks\.amazonaws\.com\//;
 
 /** Why a Node accepts no ordinary Pods. */
-interface Refusal {
+export interface Refusal {
   readonly node: Node;
   /** Continues after the name of a Node or a number of Nodes: `NotReady, cordoned`. */
   readonly reason: string;
@@ -26,6 +29,8 @@ interface Refusal {
   readonly isOfCondition: boolean;
   /** Can the Node recover without help, for example after a restart of its kubelet? */
   readonly mayRecover: boolean;
+  /** Is the Node Ready, and only cordoned or tainted by a person? */
+  readonly isClosedByHand: boolean;
   /** A taint that a person can remove, as kubectl writes it. Undefined: the Node has no such taint. */
   readonly taint: string | undefined;
 }
@@ -55,6 +60,8 @@ export function refusalOf(node: Node, tolerated: readonly string[] = []): Refusa
     since: earliest(times),
     isOfCondition: taints.every(isTaintOfCondition),
     mayRecover: taints.every(taint => isTaintOfCondition(taint) && taint.key !== cordon),
+    isClosedByHand:
+      isReady(node) && own.every(taint => !isTaintOfCondition(taint) && !ofControllers.test(taint.key ?? '')),
     taint: own.filter(taint => !isTaintOfCondition(taint)).map(formatTaint)[0],
   };
 }

@@ -19,6 +19,7 @@ import { capabilityOptions, type SelectionFlags, selectionOf } from '../selectio
 import {
   capabilityDetailOptions,
   liveOptions,
+  namedCluster,
   openCluster,
   requestOptions,
   type TargetFlags,
@@ -96,7 +97,8 @@ async function explainOn(entry: Registered, on: string, { config, registered }: 
       const kinds = subjectsOf(entry.check).map(kindOf).join(', ');
       throw failure('ERR_NOT_EXAMINED', { on, check: entry.id, kinds });
     }
-    process.stdout.write(traced.map(object => explanationText(entry, examineOptions, object)).join('\n'));
+    const connection = recording ? {} : namedCluster(flags, config);
+    process.stdout.write(traced.map(object => explanationText(entry, examineOptions, object, connection)).join('\n'));
     return 0;
   } finally {
     interruption.stop();

@@ -21,7 +21,7 @@ import { openReports, type PlannedReport, removeOldReports, wantedReports, write
 import { contextsOf, type RunFlags, runOptions } from '../run-flags.ts';
 import { RunLimit } from '../run-limit.ts';
 import { bundledPlugins, optionsOf, type RunSettings, runSettingsOf, settingsOf } from '../run-settings.ts';
-import { liveOptions, type TargetFlags } from '../target-options.ts';
+import { liveOptions, namedCluster, type TargetFlags } from '../target-options.ts';
 
 export function define(command: Command, setExitCode: (exit: number) => void): void {
   runOptions(command)
@@ -192,7 +192,7 @@ async function runOnCluster(context: string | undefined, setup: RunSetup): Promi
 async function runOnSource(
   current: Source,
   context: string | undefined,
-  { flags, bundle, about, runSettings, fleet, history, interruption }: RunSetup,
+  { flags, bundle, about, runSettings, fleet, history, interruption, kind }: RunSetup,
   limit?: RunLimit,
 ): Promise<FinishedRun> {
   const { config, plugins, pending } = bundle;
@@ -211,6 +211,7 @@ async function runOnSource(
       pending,
       optionsOf: entry => optionsOf(config, entry),
       bundle: about,
+      connection: flags.snapshot === undefined ? (kind?.named() ?? namedCluster({ ...flags, context }, config)) : {},
       fleet: fleet && context !== undefined ? { context, contexts: fleet } : undefined,
       cluster: flags.clusterName,
       guideOf: entry => guideIn(pageOf(entry, plugins)),

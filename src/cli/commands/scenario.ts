@@ -190,11 +190,12 @@ function phasePrinter(): NonNullable<ScenariosOptions['onPhase']> {
   };
 }
 
-function printResult({ scenario, kubernetes, took, failed }: FinishedScenario): void {
+function printResult({ scenario, kubernetes, took, failed, commands = [] }: FinishedScenario): void {
   const times = Object.entries(took).map(([phase, seconds]) => `${phase} ${seconds}s`);
   process.stdout.write(
     `${failed ? '✘' : '✔'} ${scenario} on ${kubernetes}${times.length > 0 ? `: ${times.join(', ')}` : ''}\n`,
   );
+  for (const command of commands) process.stdout.write(`  fix: ${command}\n`);
   if (!failed) return;
   process.stdout.write(`  phase ${failed.phase} failed after ${failed.waited}s:\n`);
   for (const problem of failed.problems) process.stdout.write(`    ${problem}\n`);

@@ -129,7 +129,7 @@ function article(
 <h${level} id="${id}-title">${title}</h${level}>
 ${about}
 <p class="expected">Expected: ${result.check.title}</p>
-${objects(finding)}${evidence(finding)}${repair(finding)}
+${objects(finding)}${evidence(finding)}${repair(finding, run.end.asOf)}
 ${effects}
 ${guide}
 </article>\n`;

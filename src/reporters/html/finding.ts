@@ -4,6 +4,7 @@ import type { Finding } from '../../results/result.ts';
 import type { Severity } from '../../results/severity.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { plural } from '../../text/plural.ts';
+import { remedyLines } from '../remedy-lines.ts';
 import { nameOf, pinnedText, unsettledText, waiverText } from '../wording.ts';
 import { commaSeparated, type Markup, markup, type Piece } from './markup.ts';
 
@@ -85,6 +86,10 @@ export function evidence({ evidence: lines }: Finding): Markup | undefined {
   return markup`<ul class="evidence">${items}${more}</ul>`;
 }
 
-/** How to repair the problem. Undefined: the check does not say. */
-export const repair = (finding: Finding): Markup | undefined =>
-  finding.repair === undefined ? undefined : markup`<p class="fix">Fix: <code>${foreign(finding.repair)}</code></p>`;
+/** What was changed, the advice, and the commands. The script of the page shows the buttons. */
+export const repair = (finding: Finding, asOf: string | undefined): readonly Markup[] =>
+  remedyLines(finding, asOf).map(({ label, text }) =>
+    label
+      ? markup`<p class="fix">${label === 'fix' ? 'Fix' : 'Look'}: <code>${foreign(text)}</code> <button type="button" class="copy" hidden>Copy</button></p>`
+      : markup`<p>${foreign(text)}</p>`,
+  );

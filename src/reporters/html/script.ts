@@ -1,4 +1,4 @@
-/** The script of the page. It filters causes and checks, follows links into folded parts, and unfolds them for printing. */
+/** The script of the page. It filters causes and checks, copies commands, follows links into folded parts, and unfolds them for printing. */
 export const script = `'use strict';
 (() => {
   const form = document.getElementById('filter');
@@ -66,6 +66,16 @@ export const script = `'use strict';
     form.hidden = false;
     apply();
     reveal(location.hash);
+  }
+  for (const button of document.querySelectorAll('.copy')) {
+    button.hidden = false;
+    button.addEventListener('click', async () => {
+      const code = button.previousElementSibling;
+      getSelection().selectAllChildren(code);
+      // A page from a server without TLS has no clipboard.
+      const isCopied = await navigator.clipboard?.writeText(code.textContent).then(() => true, () => false);
+      button.textContent = isCopied || document.execCommand('copy') ? 'Copied' : 'Press Ctrl-C';
+    });
   }
   let closed = [];
   addEventListener('beforeprint', () => {

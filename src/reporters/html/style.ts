@@ -135,7 +135,8 @@ rect.skipped { fill: var(--skipped-bar); }
 .objects .object { font-weight: 400; }
 .evidence { margin: 0.5rem 0; padding: 0.4rem 0.8rem; list-style: none; background: var(--sunk); border-radius: 6px; font-size: 0.84rem; font-family: ui-monospace, SFMono-Regular, Menlo, Consolas, monospace; line-height: 1.55; }
 .fix { margin: 0.5rem 0; font-weight: 550; }
-.fix code { user-select: all; }
+.fix code { user-select: all; white-space: pre-wrap; }
+@media print { .copy { display: none; } }
 summary { cursor: pointer; width: fit-content; max-width: 100%; }
 details { margin: 0.35rem 0; }
 .cause > details > summary, .checks .more summary { color: var(--link); font-size: 0.875rem; }

@@ -2,8 +2,10 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import t, { type Test } from 'tap';
+import { remedyOf } from '../../../src/repairs/remedy.ts';
+import { filledCommand, placeholder } from '../../../src/repairs/template.ts';
 import { oneLine } from '../../../src/reporters/untrusted.ts';
-import { placeholder, repairOf } from '../../../src/runner/repair.ts';
+import { reportedRepair } from '../../../src/runner/repair.ts';
 import type { Messages } from '../../../src/sdk/check.ts';
 import { commands, examinePoisoned, marker } from '../../reporters/hostile-findings.ts';
 import { needs } from '../needs.ts';
@@ -18,14 +20,16 @@ const templates = new Set(
 
 function filled(repair: string, value: string): string {
   const data = Object.fromEntries([...repair.matchAll(placeholder)].map(([, key]) => [key, value]));
-  return repairOf({ repair, data, on: { kind: 'Pod', namespace: value, name: value }, object: undefined }) ?? '';
+  return filledCommand(repair, data, { kind: 'Pod', namespace: value, name: value });
 }
 
 /** Each repair as JSON has it, and as the console prints it. */
 const repairs = [
   ...new Set(
     [
-      ...reported.map(finding => repairOf(finding) ?? ''),
+      ...reported
+        .map(finding => remedyOf(reportedRepair(finding)))
+        .flatMap(({ fix, look = '', repair = '' }) => [fix?.command ?? '', look, repair]),
       ...[...templates].flatMap(template => commands.map(command => filled(template, command))),
     ].flatMap(repair => (repair.includes(marker) ? [repair, oneLine(repair)] : [])),
   ),

@@ -1,8 +1,8 @@
 import t from 'tap';
-import { repairOf } from '../../src/runner/repair.ts';
+import { filledCommand } from '../../src/repairs/template.ts';
 
 const filled = (repair: string, value: string | number, name = 'a') =>
-  repairOf({ repair, data: { value }, on: { kind: 'Role', namespace: 'shop', name }, object: undefined });
+  filledCommand(repair, { value }, { kind: 'Role', namespace: 'shop', name });
 
 t.test('a value is never searched for placeholders', async t => {
   t.equal(filled('kubectl create role {value}', '{object.name}', '$(id)'), "kubectl create role '{object.name}'");
@@ -28,4 +28,12 @@ t.test('a value is quoted for its place', async t => {
     ['Remove {value}.', '--port', 'Remove --port.'],
   ] as const)
     t.equal(filled(repair, value), expected);
+});
+
+t.test('each kubectl and helm of a template gets the cluster of the run', async t => {
+  const template = 'kubectl get {object} | kubectl apply -f - && helm history {value}';
+  t.equal(
+    filledCommand(template, { value: 'kubectl get' }, { kind: 'Node', name: 'a' }, { context: 'my lab' }),
+    "kubectl --context 'my lab' get node/a | kubectl --context 'my lab' apply -f - && helm --kube-context 'my lab' history 'kubectl get'",
+  );
 });
