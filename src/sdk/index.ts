@@ -38,6 +38,7 @@ export * from './dns.ts';
 export * from './etcd.ts';
 export * from './failed-requests.ts';
 export * from './kube-proxy-config.ts';
+export * from './kubeadm.ts';
 export * from './kubelet-settings.ts';
 export * from './leaving-nodes.ts';
 export * from './logs.ts';
