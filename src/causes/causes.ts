@@ -112,7 +112,12 @@ export function causes(placed: readonly PlacedFinding[], context: CauseContext):
       earliestFirst(a.cause, b.cause) ||
       compare(a.effect, b.effect),
   );
-  const chosen = new ChosenExplanations(bestFirst, earliestFirst);
+  const declared = new ChosenExplanations(bestFirst, earliestFirst);
+  const repeats = repeatsOnOtherNodes(
+    findings.filter(({ finding }) => !declared.isExplained(finding)),
+    earliestFirst,
+  );
+  const chosen = repeats.length === 0 ? declared : new ChosenExplanations([...bestFirst, ...repeats], earliestFirst);
 
   const unexplained = [...checkOf.keys()].filter(finding => !chosen.isExplained(finding));
   return unexplained
@@ -131,6 +136,22 @@ export function causes(placed: readonly PlacedFinding[], context: CauseContext):
         compare(a.cause.finding, b.cause.finding),
     )
     .map(({ cause }) => cause);
+}
+
+/**
+ * A DaemonSet has a finding for each Node, and their ids differ only in the Node. If nothing else explains these findings,
+ * they are one fault of the DaemonSet, and the earliest stands for the others.
+ */
+function repeatsOnOtherNodes(
+  unexplained: readonly PossibleCause[],
+  earliestFirst: Comparison,
+): readonly PossibleExplanation[] {
+  const ofAgents = unexplained.filter(({ kind, nodes }) => kind === 'Pod' && nodes.size === 1);
+  const groups = groupBy(ofAgents, ({ finding, nodes: [node] }) => finding.replace(` | ${node} | `, ' | '));
+  return [...groups.values()].flatMap(group => {
+    const [cause = '', ...effects] = [...new Set(group.map(({ finding }) => finding))].toSorted(earliestFirst);
+    return effects.map(effect => ({ effect, cause, relation: 'owner', via: [], isLate: false }) as const);
+  });
 }
 
 function toPossibleCause({ place, since, recurs = false, notCausedBy = [], ...others }: PlacedFinding): PossibleCause {
@@ -247,6 +268,8 @@ function* explanationsAlong(
 function canExplain(route: Route, relation: Relation, effect: PossibleCause): boolean {
   const checks = [...route.via, route.to];
   if (checks.some(check => effect.notCausedBy.includes(check))) return false;
+  // If the finding names no other object, no check can have missed a finding on such an object.
+  if (route.relationsToVia[0] === 'related' && effect.related?.length === 0) return false;
   if (relation !== 'cluster-wide' || !effect.isNeededByOtherPods) return true;
   // This finding may itself have broken DNS or the network of the whole cluster. So their failure does not explain it.
   return !checks.some(check => layersThatNeedPods.has(layerOf(check)));

@@ -1,8 +1,6 @@
 import { groupBy } from '../group-by.ts';
-import { Lease, type Node, Pod, type Ref } from '../resources/index.ts';
-import { toRef } from '../resources/to-ref.ts';
+import { Lease, Pod } from '../resources/index.ts';
 import type { Option } from './check.ts';
-import { isControlPlaneNode } from './nodes.ts';
 import { type Container, isLive } from './pods.ts';
 import type { Reader } from './reader.ts';
 import { excerpt } from './text.ts';
@@ -46,16 +44,6 @@ export function staticComponents({ list }: Pick<Reader<typeof Pod>, 'list'>): Re
  */
 export const hasFailedContainer = (pod: Pod): boolean =>
   isLive(pod) && (pod.status?.containerStatuses ?? []).some(({ ready }) => ready === false);
-
-/**
- * The static Pods of etcd and the API server that failed on this Node while its kubelet still reported. With kubeadm, this
- * kubelet calls the API server on its own Node, and so goes silent with these Pods.
- * https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-init/#feature-gates (ControlPlaneKubeletLocalMode)
- */
-export const failedServersOn = (node: Node, { list }: Pick<Reader<typeof Pod>, 'list'>): readonly Ref[] =>
-  (isControlPlaneNode(node) ? list(Pod, { node: node.metadata.name }) : [])
-    .filter(pod => ['etcd', 'kube-apiserver'].includes(componentOf(pod) ?? '') && hasFailedContainer(pod))
-    .map(toRef);
 
 /** A flag of a command line. `value` is undefined if the flag has none. */
 export interface Flag {

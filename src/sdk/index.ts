@@ -62,6 +62,7 @@ export * from './restarts.ts';
 export * from './scheduling.ts';
 export * from './services.ts';
 export * from './settings.ts';
+export * from './silent-kubelet.ts';
 export * from './standbys.ts';
 export * from './storage.ts';
 export * from './text.ts';

@@ -281,7 +281,7 @@ t.test('one Node or one policy that stops several workloads is one cause', async
     t.same(await rootsIn(fixtureOf(check, 'fail-several-workloads'), [check]), roots);
 });
 
-t.test('a static Pod explains its silent kubelet only if the kubelet saw the Pod fail', async t => {
+t.test('a static Pod explains its silent kubelet if the kubelet saw the Pod fail', async t => {
   const crashed = fixtureOf('etcd/member-unhealthy', 'fail-crashed-before-node-went-silent');
   t.equal(await causeOf('node/heartbeat-lost', ['etcd/member-unhealthy'], crashed), 'etcd/member-unhealthy');
   const withServer = crashed.replaceAll('etcd', 'kube-apiserver');
@@ -289,6 +289,63 @@ t.test('a static Pod explains its silent kubelet only if the kubelet saw the Pod
   t.equal(await causeOf(lost, [notReady], withServer), notReady);
   t.equal(await causeOf(notReady, [lost], withServer.replace('ready: false', 'ready: true')), lost);
   t.equal(await causeOf(lost, [notReady], crashed.replaceAll('etcd', 'kube-scheduler')), undefined);
+});
+
+t.test('a static Pod explains its silent kubelet if the other members of etcd reach the machine', async t => {
+  const [lost, logs, notReady] = [
+    'node/heartbeat-lost',
+    'control-plane/component-error-logs',
+    'control-plane/component-not-ready',
+  ];
+  const refused = fixtureOf(logs, 'fail-etcd-refuses-peers');
+  t.equal(await causeOf(lost, [logs], refused), logs);
+
+  const servers = refused
+    .split('---\n')
+    .filter(part => part.includes('kind: Pod'))
+    .join('---\n')
+    .replaceAll('etcd', 'kube-apiserver');
+  const causeWith = (etcd: string, addresses: string): Promise<string | undefined> =>
+    causeOf(
+      lost,
+      [notReady],
+      `${etcd}---\n${servers}---
+apiVersion: discovery.k8s.io/v1
+kind: EndpointSlice
+metadata: { name: kubernetes, namespace: default, labels: { kubernetes.io/service-name: kubernetes } }
+endpoints: [{ addresses: [${addresses}] }]`,
+    );
+  const connected = refused.replace('11:59:55', '11:59:27');
+  t.equal(await causeWith(connected, '10.0.0.2'), notReady);
+  t.equal(await causeWith(connected, '10.0.0.1, 10.0.0.2'), undefined, 'only the kubelet has stopped');
+  t.equal(await causeWith(connected, '192.0.2.1'), undefined, 'the endpoint is a load balancer');
+  t.equal(
+    await causeWith(refused.replace('connection refused', 'no route to host'), '10.0.0.2'),
+    undefined,
+    'the machine is lost',
+  );
+});
+
+t.test('a DaemonSet that fails in the same way on several Nodes is one cause', async t => {
+  const agent = (daemonSet: string, onNode: string): string => `
+apiVersion: v1
+kind: Pod
+metadata:
+  name: ${daemonSet}-${onNode}
+  namespace: shop
+  ownerReferences: [{ apiVersion: apps/v1, kind: DaemonSet, name: ${daemonSet}, controller: true }]
+spec: { nodeName: ${onNode}, containers: [{ name: agent, image: 'lab/box:1' }] }
+status:
+  phase: Pending
+  conditions: [{ type: ContainersReady, status: 'False', lastTransitionTime: '2026-01-01T11:00:00Z' }]
+  containerStatuses: [{ name: agent, state: { waiting: { reason: CreateContainerError, message: no command } } }]
+`;
+  const cluster = [agent('logs', 'a'), agent('logs', 'b'), agent('logs', 'c'), agent('metrics', 'a')].join('---');
+  const causes = await causesIn(cluster, ['workload/container-start-error']);
+  t.same(
+    causes.map(({ explains }) => explains.length),
+    [2, 0],
+  );
 });
 
 t.test('a missing permission explains the init container that crashes for it', async t => {

@@ -1,12 +1,28 @@
 import { PodLog } from 'kubefault/documents';
 import { Lease, Pod } from 'kubefault/resources';
-import { componentOf, defineCheck, examineLeader, failedRequests } from 'kubefault/sdk';
+import {
+  componentOf,
+  condition,
+  defineCheck,
+  examineLeader,
+  excerpt,
+  failedRequests,
+  hasFailedContainer,
+  memberSeenByPeers,
+} from 'kubefault/sdk';
 
 const leaders = ['kube-scheduler', 'kube-controller-manager'];
+/** These faults of the whole cluster stop clients of the API server, but no etcd member. */
+const ofApiClients = [
+  'etcd/api-server-cannot-reach-etcd',
+  'control-plane/api-server-not-ready',
+  'etcd/nospace-alarm',
+  'etcd/leader-changes-frequent',
+] as const;
 
 export default defineCheck({
   version: 2,
-  title: 'No unhealthy kube-scheduler or kube-controller-manager logs failed API requests',
+  title: 'No log shows that an unhealthy control plane Pod misses the API server or refuses its peers',
   severity: 'medium',
   profile: 'platform',
   addedIn: '0.1.1',
@@ -16,10 +32,17 @@ export default defineCheck({
   reads: [Lease],
   documents: [PodLog],
   grace: '2m',
-  messages: { noAccess: 'cannot use the API server: {error}' },
+  messages: {
+    noAccess: 'cannot use the API server: {error}',
+    refusesPeers: {
+      text: 'does not listen, and its kubelet is silent: {peer} logs "connection refused" for {address}',
+      repair: 'tail /var/log/pods/kube-system_etcd-*/etcd/*.log  # on Node {node}; shows why etcd has ended',
+    },
+  },
   repair:
     'Correct the server or the certificate in /etc/kubernetes/{file} on Node {node}, or repair what the error names.',
   causedBy: {
+    'control-plane/static-pod-down': 'same-pod',
     'etcd/api-server-cannot-reach-etcd': 'cluster-wide',
     'control-plane/api-server-not-ready': 'cluster-wide',
     'access/cluster-certs-expiring': 'same-node',
@@ -31,7 +54,18 @@ export default defineCheck({
 
   examine(pod, { cannotTell, get, list, older, read, report, skip }) {
     const component = componentOf(pod);
-    if (!component || !leaders.includes(component)) return skip('is not a kube-scheduler or kube-controller-manager');
+    const node = pod.spec?.nodeName ?? '(none)';
+    if (component === 'etcd') {
+      const ready = condition(pod, 'Ready');
+      if (ready?.status === 'True' || hasFailedContainer(pod)) return skip('is an etcd member whose kubelet reports');
+      const seen = memberSeenByPeers(pod, { list, read });
+      if (seen.state === 'unknown') return cannotTell('no log of another etcd member shows its state');
+      if (seen.state !== 'refuses') return;
+      const data = { peer: seen.peer, address: excerpt(seen.address), node };
+      return report('refusesPeers', data, { since: ready?.lastTransitionTime, notCausedBy: ofApiClients });
+    }
+    if (!component || !leaders.includes(component))
+      return skip('is not etcd, kube-scheduler or kube-controller-manager');
     const { namespace = '', name } = pod.metadata;
     const container = pod.status?.containerStatuses?.find(status => status.name === component);
     const state = container?.state;
@@ -48,7 +82,7 @@ export default defineCheck({
     if (!failures) return;
     const { error, since } = failures;
     const file = `${component.replace('kube-', '')}.conf`;
-    const data = { error, file, node: pod.spec?.nodeName ?? '(none)' };
+    const data = { error, file, node };
     report('noAccess', data, { since, related: [{ kind: 'ClusterRole', name: `system:${component}` }] });
   },
 });

@@ -4,8 +4,15 @@ import check from './check.ts';
 const on = 'Pod kube-system/kube-scheduler-cp-1';
 
 export default defineContract(check, {
-  pass: ['pass-no-error', 'pass-error-is-over'],
+  pass: ['pass-no-error', 'pass-error-is-over', 'pass-machine-of-etcd-is-lost'],
   fail: {
+    'fail-etcd-refuses-peers': [
+      {
+        on: 'Pod kube-system/etcd-cp-1',
+        message: 'refusesPeers',
+        text: 'does not listen, and its kubelet is silent: etcd-cp-2 logs "connection refused" for 10.0.0.1:2380',
+      },
+    ],
     'fail-wording-of-v1-35': [{ on, message: 'noAccess', text: 'cannot use the API server: Unauthorized' }],
     'fail-certificate-expired': [{ on, message: 'noAccess', text: 'cannot use the API server: Unauthorized' }],
     'fail-not-ready': [{ on, message: 'noAccess' }],
@@ -15,6 +22,7 @@ export default defineContract(check, {
   inconclusive: [
     'inconclusive-not-recorded',
     'inconclusive-no-times',
+    'inconclusive-etcd-without-peer',
     'inconclusive-no-state',
     'inconclusive-within-grace',
   ],

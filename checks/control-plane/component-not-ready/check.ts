@@ -1,11 +1,13 @@
 import { PodLog } from 'kubefault/documents';
-import { Node, Pod } from 'kubefault/resources';
+import { EndpointSlice, Node, Pod } from 'kubefault/resources';
 import {
   componentOf,
   condition,
   containersWithoutState,
   defineCheck,
+  failedServersOn,
   frequentRestarts,
+  hasFailedContainer,
   isFinished,
   lastLogLines,
   unreadiness,
@@ -22,7 +24,7 @@ export default defineCheck({
   subject: Pod,
   ignores: ['being-deleted'],
   reads: [Node],
-  enriches: [PodLog],
+  enriches: [EndpointSlice, PodLog],
   grace: '2m',
   options: {
     extraComponents: {
@@ -48,6 +50,7 @@ export default defineCheck({
   },
   repair: 'Fix the error in the log. The manifest is /etc/kubernetes/manifests/{component}.yaml on Node {node}.',
   causedBy: {
+    'control-plane/static-pod-down': ['same-pod', 'same-node'],
     'control-plane/flag-file-not-mounted': 'same-pod',
     'control-plane/component-error-logs': 'same-pod',
     'control-plane/removed-flag-in-manifest': 'same-pod',
@@ -90,8 +93,13 @@ export default defineCheck({
     if (ready !== 'True' && ready !== 'False') cannotTell('its Node does not report, so its status may be outdated');
   },
 
-  *evidence(pod, { read }) {
+  *evidence(pod, { get, list, read }) {
     yield `on Node ${pod.spec?.nodeName ?? '(none)'}`;
+    const isUnreported = componentOf(pod) === 'kube-apiserver' && !hasFailedContainer(pod);
+    const node = isUnreported ? get(Node, { name: pod.spec?.nodeName ?? '' }) : undefined;
+    const isSilent = node !== undefined && condition(node, 'Ready')?.status === 'Unknown';
+    if (isSilent && failedServersOn(node, { list, read }).some(({ name }) => name === pod.metadata.name))
+      yield 'the machine runs, but this API server has left the endpoints of Service kubernetes; its log is in /var/log/pods';
     yield* lastLogLines(pod, { read });
   },
 });

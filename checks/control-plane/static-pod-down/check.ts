@@ -1,16 +1,17 @@
 import { ControlPlaneMachines, vitalComponents } from 'kubefault/documents';
-import { Cluster } from 'kubefault/resources';
-import { defineCheck, etcdComplaintOn, excerpt, joinSome, machinesInOutage, staticPodOn } from 'kubefault/sdk';
-import { expiredFiles, isExpected, missingFiles, stoppedUnit, unknownFlag } from './facts.ts';
+import { Cluster, Node } from 'kubefault/resources';
+import { defineCheck, etcdComplaintOn, excerpt, joinSome, staticPodOn } from 'kubefault/sdk';
+import { expiredFiles, isExpected, missingFiles, silentMachines, stoppedUnit, unknownFlag } from './facts.ts';
 
 export default defineCheck({
   version: 1,
-  title: 'No Node keeps etcd or the API server from running during an outage of the API',
+  title: 'No Node keeps etcd or the API server from running while the API or the Node is silent',
   severity: 'critical',
   profile: 'platform',
   addedIn: '0.2.0',
   reference: 'https://kubernetes.io/docs/tasks/debug/debug-cluster/crictl/',
   subject: Cluster,
+  reads: [Node],
   documents: [ControlPlaneMachines],
   messages: {
     nodeStopped: {
@@ -61,9 +62,8 @@ export default defineCheck({
     },
   },
 
-  examine(cluster, { cannotTell, read, report }) {
-    const { machines = [] } = machinesInOutage(cluster, { cannotTell, read }) ?? {};
-    for (const machine of machines) {
+  examine(cluster, { cannotTell, list, read, report }) {
+    for (const machine of silentMachines(cluster, { cannotTell, list, read })) {
       const { node, stopped, folder = '/etc/kubernetes/manifests', kubeletFailure } = machine;
       const onNode = { on: { kind: 'Node', name: node } };
       if (stopped) {
@@ -79,6 +79,9 @@ export default defineCheck({
       const reason = unit?.unit === 'kubelet' && kubeletFailure ? `: ${excerpt(kubeletFailure, 300)}` : '';
       if (unit) report('unitStopped', { ...unit, components: absent.join(' and '), reason, node }, onNode);
 
+      // During an outage, control-plane/api-server-down reports an API server that has ended because of etcd.
+      const isEtcdReported =
+        cluster.outage !== undefined || absent.includes('etcd') || machine.etcd?.process === 'frozen';
       for (const component of expected) {
         const found = machine[component] ?? {};
         const { process, manifests = [], log, kubeletError } = found;
@@ -98,8 +101,7 @@ export default defineCheck({
         // The stopped kubelet or container runtime is the cause. The log only explains the last exit.
         else if (unit) continue;
         else if (kubeletError) report('notStarted', { ...data, line: excerpt(kubeletError, 400) }, at);
-        // control-plane/api-server-down reports an API server that has ended because of etcd.
-        else if (component === 'kube-apiserver' && etcdComplaintOn(machine)) continue;
+        else if (component === 'kube-apiserver' && isEtcdReported && etcdComplaintOn(machine)) continue;
         else if (log?.end && !log.isOutdated) report('ended', { ...data, line: excerpt(log.end, 400) }, at);
         else cannotTell(`${component} does not run on Node ${node}, and no log names a reason yet`);
       }

@@ -51,6 +51,7 @@ export default defineContract(check, {
     ],
     'fail-file-missing': [{ on: server, message: 'fileMissing' }],
     'fail-file-not-mounted': [{ on: server, message: 'fileNotMounted' }],
+    'fail-beside-silent-kubelet': [{ on: etcd, message: 'frozen' }],
     'fail-frozen': [{ on: etcd, message: 'frozen' }],
     'fail-image-missing': [{ on: server, message: 'notStarted' }],
     'fail-ended': [{ on: server, message: 'ended' }],
@@ -58,9 +59,15 @@ export default defineContract(check, {
       { on: etcd, message: 'ended', text: 'has ended, and its log says: failed to open database: invalid database' },
     ],
   },
-  inconclusive: ['inconclusive-no-machine', 'inconclusive-not-root', 'inconclusive-just-repaired'],
+  inconclusive: [
+    'inconclusive-no-machine',
+    'inconclusive-not-root',
+    'inconclusive-just-repaired',
+    'inconclusive-other-node-silent',
+  ],
   healthyWithout: {
     'Cluster outage': 'the API server works',
+    'Node metadata.labels': 'a Node without the label of the control plane runs no API server',
     'Document json.machines[].(etcd.manifests[])': 'etcd runs on other machines',
     'Document json.machines[].hasEtcdData': 'etcd runs on other machines',
     'Document json.machines[].kube-apiserver.manifests[].pod.spec.**':

@@ -1,10 +1,43 @@
 import {
   type ComponentOnMachine,
   type ControlPlaneMachine,
+  ControlPlaneMachines,
   type VitalComponent,
   vitalComponents,
 } from 'kubefault/documents';
-import { excerpt, flagsOf, isLoopbackUrl, manifestPodOn, urlsIn } from 'kubefault/sdk';
+import { type ClusterFacts, Node } from 'kubefault/resources';
+import {
+  condition,
+  excerpt,
+  flagsOf,
+  isControlPlaneNode,
+  isLoopbackUrl,
+  machinesInOutage,
+  manifestPodOn,
+  type Reader,
+  urlsIn,
+} from 'kubefault/sdk';
+
+interface Context extends Pick<Reader<typeof Node, typeof ControlPlaneMachines>, 'list' | 'read'> {
+  readonly cannotTell: (reason: string) => void;
+}
+
+/** The machines that the API tells nothing about: all during an outage, or else those whose kubelets do not report. */
+export function silentMachines(
+  cluster: ClusterFacts,
+  { cannotTell, list, read }: Context,
+): readonly ControlPlaneMachine[] {
+  const inOutage = machinesInOutage(cluster, { cannotTell, read });
+  if (inOutage) return inOutage.machines;
+  return list(Node)
+    .filter(node => isControlPlaneNode(node) && !['True', 'False'].includes(condition(node, 'Ready')?.status ?? ''))
+    .flatMap(({ metadata: { name } }) => {
+      const machine = read(ControlPlaneMachines, {}).machines.find(({ node }) => node === name);
+      if (machine && !machine.unread) return machine;
+      cannotTell(`Node ${name} could not be read: ${machine?.unread ?? 'run kubefault on that Node'}`);
+      return [];
+    });
+}
 
 /** Should the component run on this machine? etcd can run on other machines, and a removed member leaves its data. */
 export function isExpected(machine: ControlPlaneMachine, component: VitalComponent): boolean {

@@ -11,7 +11,7 @@ import {
 } from 'kubefault/sdk';
 
 export default defineCheck({
-  version: 1,
+  version: 2,
   title: 'Every Pod that refers to a Service has a dnsPolicy that uses cluster DNS',
   severity: 'medium',
   profile: 'workloads',
@@ -59,6 +59,12 @@ export default defineCheck({
 /** Matches hosts such as `db.shop.svc`, and the host of a URL. */
 const host = /(?:^|[^\w.-])([a-z][a-z0-9-]*)\.([a-z0-9-]+)\.svc\b|:\/\/([a-z][a-z0-9-]*)(?:\.([a-z0-9-]+))?(?![\w.-])/g;
 
+/** Matches a short name with a port: `db:5432`, `nc -z db.shop 5432`, `-h db -p 5432`. */
+const hostAndPort = /(?<![\w./-])([a-z][a-z0-9-]*)(?:\.([a-z0-9-]+))?(?::| | -p ?| --port[= ])(\d+)(?![\w.])/g;
+
+/** Matches the name in a command that only resolves a name. */
+const lookup = /\b(?:nslookup|getent a?hosts) ([a-z][a-z0-9-]*)(?:\.([a-z0-9-]+))?(?![\w.-])/g;
+
 /** Such arguments contain a host that is never resolved. */
 const notLookedUp = /issuer|audience/i;
 
@@ -69,14 +75,21 @@ const servicesIn = (
   { get }: Pick<Reader<typeof Service>, 'get'>,
 ): readonly Service[] => {
   const inEnvironment = addressesInEnvironment(container).map(address => `tcp://${address}`);
-  const hosts = [...(container.command ?? []), ...(container.args ?? []), ...inEnvironment]
+  const text = [...(container.command ?? []), ...(container.args ?? []), ...inEnvironment]
     .filter(word => !notLookedUp.test(word))
-    .flatMap(word => [...word.matchAll(host)])
-    .map(([, fullName, fullNamespace, name = fullName, namespace = fullNamespace ?? metadata.namespace]) => ({
-      namespace,
-      name: name ?? '',
-    }));
-  const services = new Set(hosts.flatMap(at => get(Service, at) ?? []));
+    .join(' ');
+  const named = (name = '', namespace = metadata.namespace): readonly Service[] =>
+    [get(Service, { namespace, name })].filter(service => service !== undefined);
+  const services = new Set([
+    ...[...text.matchAll(host)].flatMap(([, fullName, fullNamespace, name, namespace]) =>
+      named(name ?? fullName, namespace ?? fullNamespace),
+    ),
+    ...[...text.matchAll(lookup)].flatMap(([, name, namespace]) => named(name, namespace)),
+    // Any word can stand before a number, so the Service must have this port.
+    ...[...text.matchAll(hostAndPort)].flatMap(([, name, namespace, number]) =>
+      named(name, namespace).filter(({ spec }) => spec?.ports?.some(({ port }) => port === Number(number))),
+    ),
+  ]);
   return [...services].filter(service => {
     const { selector = {} } = service.spec ?? {};
     const isOwn =

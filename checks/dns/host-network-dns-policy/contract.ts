@@ -4,7 +4,7 @@ import check from './check.ts';
 const on = 'Pod shop/agent-1';
 
 export default defineContract(check, {
-  pass: ['pass-no-name', 'pass-outside-host', 'pass-issuer', 'pass-own-service'],
+  pass: ['pass-no-name', 'pass-outside-host', 'pass-issuer', 'pass-own-service', 'pass-words-like-names'],
   fail: {
     'fail-full-name': [
       {
@@ -24,6 +24,7 @@ export default defineContract(check, {
       },
     ],
     'fail-policy-default': [{ on, message: 'asksNode' }],
+    'fail-short-names': Array.from({ length: 4 }, () => ({ on, message: 'asksNode' as const })),
     'fail-init-container': [{ on, message: 'asksNode' }],
   },
   notApplicable: [

@@ -46,6 +46,7 @@ export default defineCheck({
   },
   repair: 'Fix the error in the log. The manifest is /etc/kubernetes/manifests/etcd.yaml on Node {node}.',
   causedBy: {
+    'control-plane/static-pod-down': 'same-pod',
     'etcd/data-dir-mismatch': 'same-pod',
     'etcd/endpoint-flags-inconsistent': 'same-pod',
     'etcd/tls-misconfigured': 'same-pod',

@@ -1,5 +1,6 @@
-import { Node, Pod } from 'kubefault/resources';
-import { condition, defineCheck, failedServersOn, hasReadyWorker, isLeaving } from 'kubefault/sdk';
+import { PodLog } from 'kubefault/documents';
+import { EndpointSlice, Node, Pod } from 'kubefault/resources';
+import { condition, defineCheck, failedServersOn, hasReadyWorker, isLeaving, kubeletSilenced } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -11,7 +12,7 @@ export default defineCheck({
   subject: Node,
   ignores: ['being-deleted'],
   since: { condition: 'Ready' },
-  enriches: [Pod],
+  enriches: [Pod, EndpointSlice, PodLog],
   messages: {
     silent: 'is NotReady (Ready=Unknown): kubelet stopped posting node status after {heartbeat}',
     neverReported: 'has no Ready condition: its kubelet has never posted its status',
@@ -23,17 +24,9 @@ export default defineCheck({
   },
   repair: 'systemctl restart kubelet  # on Node {object.name}; if the machine is off, start it',
   causedBy: {
-    'control-plane/component-not-ready': 'related',
-    'etcd/member-unhealthy': 'related',
-    'node/container-runtime-down': 'same-node',
-    'access/cluster-certs-expiring': 'same-node',
+    ...kubeletSilenced,
     'node/kubelet-unhealthy': 'same-node',
-    'node/kubelet-config-invalid': 'same-node',
-    'node/kubelet-kubeconfig-wrong-server': 'same-node',
-    'access/kubelet-client-cert-expiring': 'same-node',
-    'access/kubelet-client-cert-untrusted': 'same-node',
     'node/zone-outage': 'same-node',
-    'node/swap-enabled': 'same-node',
     'node/system-oom': 'same-node',
   },
 

@@ -1,6 +1,6 @@
-import { KubeletHealthz, type KubeletProblem } from 'kubefault/documents';
-import { Node, Pod } from 'kubefault/resources';
-import { defineCheck, excerpt, failedServersOn, isVirtualNode } from 'kubefault/sdk';
+import { KubeletHealthz, type KubeletProblem, PodLog } from 'kubefault/documents';
+import { EndpointSlice, Node, Pod } from 'kubefault/resources';
+import { defineCheck, excerpt, failedServersOn, isVirtualNode, kubeletSilenced } from 'kubefault/sdk';
 
 /** The message for each problem that this check reports. */
 const messages: Partial<Record<KubeletProblem, 'unhealthy' | 'noAnswer' | 'cannotAsk'>> = {
@@ -21,7 +21,7 @@ export default defineCheck({
   documents: [KubeletHealthz],
   // A kubelet that restarts does not respond for a moment.
   grace: '15s',
-  enriches: [Pod],
+  enriches: [Pod, EndpointSlice, PodLog],
   messages: {
     unhealthy: 'has a kubelet whose /healthz fails: {text}',
     noAnswer: 'has a kubelet that does not respond to the API server: {text}',
@@ -32,18 +32,10 @@ export default defineCheck({
   },
   repair: 'journalctl -u kubelet -n 100 --no-pager  # on the Node: shows why. Or open port 10250 to the control plane',
   causedBy: {
-    'control-plane/component-not-ready': 'related',
-    'etcd/member-unhealthy': 'related',
-    'access/kubelet-client-cert-expiring': 'same-node',
-    'access/cluster-certs-expiring': 'same-node',
+    ...kubeletSilenced,
     'access/csr-pending': 'same-node',
     'access/api-server-to-kubelet-denied': 'same-node',
-    'node/kubelet-config-invalid': 'same-node',
-    'node/swap-enabled': 'same-node',
     'node/cgroup-driver-mismatch': 'same-node',
-    'node/container-runtime-down': 'same-node',
-    'node/kubelet-kubeconfig-wrong-server': 'same-node',
-    'access/kubelet-client-cert-untrusted': 'same-node',
   },
 
   examine(node, { read, report, skip }) {

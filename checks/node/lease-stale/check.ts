@@ -1,5 +1,14 @@
-import { Lease, Node, Pod } from 'kubefault/resources';
-import { condition, defineCheck, failedServersOn, isLeaving, isUnready, isVirtualNode } from 'kubefault/sdk';
+import { PodLog } from 'kubefault/documents';
+import { EndpointSlice, Lease, Node, Pod } from 'kubefault/resources';
+import {
+  condition,
+  defineCheck,
+  failedServersOn,
+  isLeaving,
+  isUnready,
+  isVirtualNode,
+  kubeletSilenced,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 3,
@@ -20,7 +29,7 @@ export default defineCheck({
       default: '40s',
     },
   },
-  enriches: [Pod],
+  enriches: [Pod, EndpointSlice, PodLog],
   messages: {
     stale: 'is Ready, but its Lease was last renewed at {renewed}',
     missing: 'is Ready, but has no Lease in kube-node-lease',
@@ -28,8 +37,7 @@ export default defineCheck({
   },
   repair: 'systemctl restart kubelet  # on Node {object.name}',
   causedBy: {
-    'control-plane/component-not-ready': 'related',
-    'etcd/member-unhealthy': 'related',
+    ...kubeletSilenced,
     'node/kubelet-unhealthy': 'same-node',
     'control-plane/controller-manager-inactive': 'cluster-wide',
     'etcd/nospace-alarm': 'cluster-wide',

@@ -31,7 +31,7 @@ export default defineCheck({
     'access/token-secret-missing': 'same-pod',
     'storage/pvc-lost': 'reference',
     'workload/pod-evicted': 'predecessor',
-    'network/pod-sandbox-failed': 'same-pod',
+    'network/pod-sandbox-failed': ['same-pod', 'related'],
     'storage/mount-failed': 'same-pod',
     'storage/attach-failed': 'related',
     'storage/multi-attach': 'same-pod',
@@ -54,7 +54,15 @@ export default defineCheck({
       return report('notTakenOn', { node }, { since, related: reader => volumesOf(pod, reader) });
     const hasSandbox = condition(pod, 'PodReadyToStartContainers')?.status !== 'False';
     const data = { node, waiting: creation.join(', '), pod: pod.metadata.name };
-    report(hasSandbox ? 'notCreated' : 'noSandbox', data, { since, related: reader => volumesOf(pod, reader) });
+    report(hasSandbox ? 'notCreated' : 'noSandbox', data, {
+      since,
+      *related(reader) {
+        yield* volumesOf(pod, reader);
+        // The failures of this Pod can be too few for a finding, while older Pods prove the fault of the Node.
+        const events = hasSandbox ? [] : reader.read(EventsOf, toRef(pod));
+        if (events.some(({ reason }) => reason === 'FailedCreatePodSandBox')) yield { kind: 'Node', name: node };
+      },
+    });
   },
 
   *evidence(pod, { get, read }) {
