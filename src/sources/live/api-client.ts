@@ -62,6 +62,8 @@ interface RequestDetails {
    * after some timeouts, no such request is sent.
    */
   readonly timeout?: number | undefined;
+  /** True: the request does not wait for other requests, which may hang. */
+  readonly isUrgent?: boolean;
   /** The Node whose kubelet answers through the API server, if the Node is known. */
   readonly node?: string | undefined;
 }
@@ -138,14 +140,14 @@ export class ApiClient {
   }
 
   /**
-   * Reads a path as text. `limit` is the time for all attempts together, in milliseconds. The time for a login does not
+   * Reads a path as text, ahead of waiting requests. `limit` is the time for all attempts together, in milliseconds. The time for a login does not
    * count, because a credential plugin can wait for its user.
    *
    * @throws as `getJson`
    */
   async getWithin(limit: number, path: string, isAnswer?: RequestDetails['isAnswer']): Promise<TextResponse> {
     const { status, content, at } = await this.#within(limit, signal =>
-      this.#request(path, { isAnswer, signal }, maxAttempts),
+      this.#request(path, { isAnswer, signal, isUrgent: true }, maxAttempts),
     );
     return { status, text: content.toString('utf8'), at };
   }
@@ -248,7 +250,7 @@ export class ApiClient {
     for (let attempt = 1; ; attempt++) {
       let session: Promise<Session> | undefined;
       try {
-        const response = await this.#throttle.run(() => {
+        const send = (): Promise<Response> => {
           const blocker = this.#circuitBreaker.blockedBy(number, node);
           if (blocker) throw new ApiFailure('timeout', `${blocker} did not answer earlier requests`);
           if (details.timeout !== undefined && this.#lateAnswers >= parallelRequests)
@@ -261,7 +263,8 @@ export class ApiClient {
             if (error instanceof ApiFailure) this.#reportFailure(error, node);
             throw error;
           });
-        });
+        };
+        const response = await (details.isUrgent ? send() : this.#throttle.run(send));
         this.#throttle.answered();
         this.#circuitBreaker.onAnswer(node);
         return response;
@@ -391,7 +394,8 @@ function dispatcherFor(
   timeout: number,
   onCertificate: (certificate: PeerCertificate) => void,
 ): Dispatcher {
-  const limits = { headersTimeout: timeout, bodyTimeout: timeout, connections: parallelRequests };
+  // One connection stays free for an urgent request.
+  const limits = { headersTimeout: timeout, bodyTimeout: timeout, connections: parallelRequests + 1 };
   const connect = { ...tls, timeout: Math.min(10_000, timeout) };
   if (proxy === undefined) {
     const open = buildConnector(connect);

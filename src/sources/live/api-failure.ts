@@ -81,7 +81,8 @@ export function statusFailure(
 
 export function connectionFailure(error: unknown): ApiFailure {
   const code = (error as { code?: string }).code ?? '';
-  const reason = redact(reasonOf(error) || code);
+  // If a name has several addresses, each address has an error of its own.
+  const reason = redact(reasonOf(error instanceof AggregateError ? error.errors.at(-1) : error) || code);
   if (/TIMEOUT/.test(code)) return new ApiFailure('timeout', reason, { isRetryable: true });
   // The connection ended in the middle of an answer.
   if (/CONTENT_LENGTH|SOCKET|ECONNRESET|EPIPE/.test(code))

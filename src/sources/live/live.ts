@@ -5,7 +5,7 @@ import { UnknownField } from '../../decoding/protobuf-decoder.ts';
 import { messageOf } from '../../decoding/protobuf-schema.ts';
 import { toDocumentAnswer } from '../../decoding/to-document-answer.ts';
 import type { NodeCommand } from '../../documents/document.ts';
-import { ApiServerCertificate, ApiServerMetrics } from '../../documents/index.ts';
+import { ApiServerCertificate, ApiServerMetrics, ControlPlaneMachines } from '../../documents/index.ts';
 import { isPath, ownNamespaces } from '../../documents/permission.ts';
 import {
   type DocumentAnswer,
@@ -24,6 +24,7 @@ import { type AnyResource, apiVersionOf, groupOf } from '../../resources/resourc
 import type { Gap } from '../../results/gap.ts';
 import type { ApiClient, ClientOptions } from './api-client.ts';
 import { ApiFailure } from './api-failure.ts';
+import type { Connection } from './connection.ts';
 import { isNotDiscovered } from './discovery.ts';
 import { contextInCluster, type KubeconfigOptions } from './kubeconfig.ts';
 import { listPath, nameOfList } from './list-path.ts';
@@ -69,6 +70,7 @@ export class LiveSource implements Source {
   readonly cluster: string;
   readonly notes = [];
   readonly #client: ApiClient;
+  readonly #connection: Connection;
   readonly #version: string;
   readonly #pageSize: number;
   readonly #signal: AbortSignal;
@@ -86,8 +88,9 @@ export class LiveSource implements Source {
   readonly #isInCluster: boolean;
   #pods: Promise<PodsOfRun> | undefined;
 
-  constructor({ client, server, context, version }: OpenedClient, options: LiveOptions) {
+  constructor({ client, connection, server, context, version }: OpenedClient, options: LiveOptions) {
     this.#client = client;
+    this.#connection = connection;
     this.#options = options;
     this.#isInCluster = context === contextInCluster;
     this.#signal = options.signal;
@@ -160,6 +163,12 @@ export class LiveSource implements Source {
   async read(request: DocumentRequest): Promise<DocumentAnswer> {
     const { document, key } = request;
     if (document.command) return await this.#runOnNode(request, document.command(key));
+    if (document.id === ControlPlaneMachines.id) {
+      const { readMachines } = await import('./outage/outage-source.ts');
+      const detail = 'this machine is not a control plane Node of the cluster, and does not run it with kind';
+      const gap = documentGap(request, 'not-served', detail, 'run kubefault on the Node that does not report');
+      return (await readMachines(request, this.#connection, this.#signal)) ?? { gap, at: anytime };
+    }
     try {
       if (document.id === ApiServerCertificate.id) return await this.#certificate(request);
       if (document.exec) {

@@ -8,6 +8,7 @@ import type { KubeconfigOptions } from './kubeconfig.ts';
 /** A client whose API server has answered. */
 export interface OpenedClient extends Pick<Connection, 'server' | 'context'> {
   readonly client: ApiClient;
+  readonly connection: Connection;
   /** The version of the API server: `v1.34.3`. */
   readonly version: string;
   /** When the API server answered, by its own clock. */
@@ -26,7 +27,7 @@ export async function openClient(
   const client = new ApiClient(connection, options);
   try {
     const { server, context } = connection;
-    return { client, server, context, ...(await askVersion(client, connection)) };
+    return { client, connection, server, context, ...(await askVersion(client, connection)) };
   } catch (error) {
     await client.close();
     throw error;

@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { toDocumentAnswer } from '../../decoding/to-document-answer.ts';
 import { ApiServerReadyz } from '../../documents/api-server-health.ts';
 import type { Answer } from '../../documents/document.ts';
@@ -31,20 +32,26 @@ export async function openForRun(options: RunSourceOptions): Promise<RunSource> 
     const { outageSource } = await import('./outage/outage-source.ts');
     return { source: await outageSource({ ...outage, connection }, options), outage: outage.error };
   };
+  const etcdLost = new AbortController();
+  const signal = AbortSignal.any([options.signal, etcdLost.signal]);
+  // Each waiting request and each script listens to this signal.
+  setMaxListeners(0, signal);
   let opened: OpenedClient;
   try {
-    opened = await openClient(options, connection);
+    opened = await openClient({ ...options, signal }, connection);
   } catch (error) {
     if (error instanceof KubefaultError && isOutage(error) && !options.signal.aborted) return await without({ error });
     throw error;
   }
   const { client, server, context, version } = opened;
-  const live = new LiveSource(opened, options);
+  const error = failure('ERR_NO_ETCD', { server, context });
+  const live = watchingEtcd(new LiveSource(opened, { ...options, signal }), client, () =>
+    etcdLost.abort(new DOMException('/readyz reports that etcd failed during the run; run again', 'TimeoutError')),
+  );
   const readyz = await askReadyz(client);
   if (!readyz) return { source: live };
   if (!(await hasLostEtcd(client, readyz)) || options.signal.aborted) return { source: withReadyz(live, readyz) };
   await live.close();
-  const error = failure('ERR_NO_ETCD', { server, context });
   return await without({ error, answered: { target: live.target, version, readyz } });
 }
 
@@ -77,6 +84,41 @@ async function hasLostEtcd(client: ApiClient, readyz: Answer): Promise<boolean> 
   // Only a list with `resourceVersion` comes from the cache without a question to etcd.
   if (await client.getWithin(patience, '/api/v1/nodes?limit=1').catch(ignoreFailure)) return false;
   return blamesEtcd((await askReadyz(client)) ?? readyz);
+}
+
+/** While a request waits for long, asks /readyz again and again. Calls `onLost` if the API server has lost etcd. */
+function watchingEtcd(live: Source, client: ApiClient, onLost: () => void): Source {
+  let isAsking = false;
+  async function ask(): Promise<void> {
+    if (isAsking) return;
+    isAsking = true;
+    // The waiting requests report other errors, such as expired credentials.
+    const isLost = await askReadyz(client)
+      .then(readyz => readyz !== undefined && hasLostEtcd(client, readyz))
+      .catch(() => false);
+    isAsking = false;
+    if (isLost) onLost();
+  }
+  let waiting = 0;
+  let timer: NodeJS.Timeout | undefined;
+  async function watched<T>(request: Promise<T>): Promise<T> {
+    if (waiting++ === 0) timer = setInterval(() => void ask(), patience);
+    try {
+      return await request;
+    } finally {
+      if (--waiting === 0) clearInterval(timer);
+    }
+  }
+  const { kind, target, cluster, notes } = live;
+  return {
+    kind,
+    target,
+    cluster,
+    notes,
+    collect: (resource, request) => watched(live.collect(resource, request)),
+    read: request => watched(live.read(request)),
+    close: () => live.close(),
+  };
 }
 
 /** Gives checks the answer that /readyz gave at the start. A later look asks again. */

@@ -94,3 +94,12 @@ t.test('an API server without etcd blocks the run after one list, even if the se
   );
   t.equal(requests.filter(({ url }) => url?.startsWith('/api')).length, 1);
 });
+
+t.test('if etcd fails during a run, the waiting lists end before their timeouts', async t => {
+  const readyz: Handler = (request, response, count) =>
+    (count === 2 ? ready : failing('etcd'))(request, response, count);
+  const list: Handler = request => (request.url?.endsWith('limit=1') ? 500 : undefined);
+  const { source } = await open(t, (await serve(t, apiServer(readyz, list))).server);
+  const lists = await Promise.all(Array.from({ length: 9 }, () => source.collect(Node, { keeps: new Set() })));
+  for (const { gap } of lists) t.match(gap, { reason: 'timeout', detail: /etcd failed during the run/ });
+});

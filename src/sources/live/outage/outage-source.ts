@@ -5,7 +5,7 @@ import { ApiServerReadyz } from '../../../documents/api-server-health.ts';
 import { ControlPlaneMachines } from '../../../documents/control-plane-machines.ts';
 import type { Answer } from '../../../documents/document.ts';
 import type { KubefaultError } from '../../../errors.ts';
-import { type DocumentAnswer, type DocumentRequest, documentGap } from '../../../evidence/document-table.ts';
+import type { DocumentAnswer, DocumentRequest } from '../../../evidence/document-table.ts';
 import type { Interval } from '../../../evidence/interval.ts';
 import type { Source } from '../../../evidence/source.ts';
 import { Cluster } from '../../../resources/cluster.ts';
@@ -41,14 +41,6 @@ export async function outageSource(outage: Outage, { nodeAccess, signal }: Outag
     outage: error.message,
   };
 
-  async function readMachines(request: DocumentRequest): Promise<DocumentAnswer> {
-    // The containers of kind can start or stop between two looks.
-    const { machines, ...others } = (found && (await findMachines(connection, signal))) ?? {};
-    if (!machines) return { gap: documentGap(request, 'unreachable', error.message, error.hint), at: now() };
-    const content: ControlPlaneMachines = { ...others, machines: await Promise.all(machines.map(readMachine)) };
-    return toDocumentAnswer(request, { status: 200, text: JSON.stringify(content) }, now());
-  }
-
   return {
     ...gaps,
     ...(answered && { target: answered.target }),
@@ -61,9 +53,24 @@ export async function outageSource(outage: Outage, { nodeAccess, signal }: Outag
     async read(request) {
       const { id } = request.document;
       if (id === ApiServerReadyz.id && answered) return toDocumentAnswer(request, answered.readyz, now());
-      return await (id === ControlPlaneMachines.id ? readMachines(request) : gaps.read(request));
+      const canRead = id === ControlPlaneMachines.id && found !== undefined;
+      const machines = canRead ? await readMachines(request, connection, signal) : undefined;
+      return machines ?? (await gaps.read(request));
     },
   };
+}
+
+/** Reads the document `ControlPlaneMachines`. Undefined: no machine can be reached from here. */
+export async function readMachines(
+  request: DocumentRequest,
+  connection: Connection,
+  signal: AbortSignal,
+): Promise<DocumentAnswer | undefined> {
+  // The containers of kind can start or stop between two looks.
+  const found = await findMachines(connection, signal);
+  if (!found) return undefined;
+  const content: ControlPlaneMachines = { ...found, machines: await Promise.all(found.machines.map(readMachine)) };
+  return toDocumentAnswer(request, { status: 200, text: JSON.stringify(content) }, now());
 }
 
 /** No API server tells the time, so the clock of this machine does. */
