@@ -111,6 +111,7 @@ const layers: readonly { readonly folder: string; readonly packages: readonly st
       'node:child_process',
       'node:crypto',
       'node:dns/promises',
+      'node:events',
       'node:fs',
       'node:fs/promises',
       'node:net',

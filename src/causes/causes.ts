@@ -1,4 +1,5 @@
 import { groupBy } from '../group-by.ts';
+import { formatRef } from '../resources/to-ref.ts';
 import { type Cause, type Explained, type Relation, relations } from '../results/cause.ts';
 import { layerOf, layerRank } from '../results/layer.ts';
 import type { ClusterObjects, FindingPlace } from './place.ts';
@@ -138,20 +139,23 @@ export function causes(placed: readonly PlacedFinding[], context: CauseContext):
     .map(({ cause }) => cause);
 }
 
-/**
- * A DaemonSet has a finding for each Node, and their ids differ only in the Node. If nothing else explains these findings,
- * they are one fault of the DaemonSet, and the earliest stands for the others.
- */
+/** If nothing else explains the same finding about a DaemonSet on several Nodes, the earliest stands for the others. */
 function repeatsOnOtherNodes(
   unexplained: readonly PossibleCause[],
   earliestFirst: Comparison,
 ): readonly PossibleExplanation[] {
-  const ofAgents = unexplained.filter(({ kind, nodes }) => kind === 'Pod' && nodes.size === 1);
-  const groups = groupBy(ofAgents, ({ finding, nodes: [node] }) => finding.replace(` | ${node} | `, ' | '));
+  const groups = groupBy(unexplained, idWithoutNode);
   return [...groups.values()].flatMap(group => {
     const [cause = '', ...effects] = [...new Set(group.map(({ finding }) => finding))].toSorted(earliestFirst);
     return effects.map(effect => ({ effect, cause, relation: 'owner', via: [], isLate: false }) as const);
   });
+}
+
+/** The id of a finding on a Pod of a DaemonSet, or on a Node that names a DaemonSet, without the Node. Other ids stay. */
+function idWithoutNode({ finding, kind, nodes: [node], related = [] }: PossibleCause): string {
+  if (kind === 'Pod') return finding.replace(` | ${node} | `, ' | ');
+  const agent = kind === 'Node' ? related.find(ref => ref.kind === 'DaemonSet') : undefined;
+  return agent ? finding.replace(` | Node ${node} | `, () => ` | Nodes of ${formatRef(agent)} | `) : finding;
 }
 
 function toPossibleCause({ place, since, recurs = false, notCausedBy = [], ...others }: PlacedFinding): PossibleCause {

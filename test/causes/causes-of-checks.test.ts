@@ -348,6 +348,34 @@ status:
   );
 });
 
+t.test('Nodes that lack the Pod of the same DaemonSet are one cause', async t => {
+  const cluster = `${node('a', [])}${node('b', [])}
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: { name: kube-proxy, namespace: kube-system }
+spec: { template: { spec: { nodeSelector: { pool: none }, containers: [{ name: kube-proxy }] } } }
+`;
+  t.same(await rootsIn(cluster, ['kube-proxy/pod-not-running']), ['Node a: 1']);
+});
+
+t.test('a Node without Pod addresses also explains a Pod that has failed only once', async t => {
+  const young = failedMount('')
+    .replaceAll('web-1', 'young-1')
+    .replaceAll('uid-1', 'uid-young')
+    .replace('nodeName: a', 'nodeName: worker-1')
+    .replace(
+      'phase: Pending',
+      `phase: Pending
+  conditions: [{ type: PodReadyToStartContainers, status: 'False', lastTransitionTime: '2026-01-01T11:59:00Z' }]`,
+    )
+    .replace('FailedMount', 'FailedCreatePodSandBox')
+    .replace('count: 40', 'count: 1');
+  const [sandbox, stuck] = ['network/pod-sandbox-failed', 'workload/container-creating-stuck'];
+  const causes = await causesIn(`${fixtureOf(sandbox, 'fail-several-workloads')}---${young}`, [sandbox, stuck]);
+  const effects = causes.flatMap(({ explains }) => explains);
+  t.match(effects.find(({ finding }) => finding.includes('young-1'))?.by, /Node worker-1/);
+});
+
 t.test('a missing permission explains the init container that crashes for it', async t => {
   const cluster = `${node('a', [])}
 apiVersion: v1
