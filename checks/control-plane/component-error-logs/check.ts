@@ -36,13 +36,14 @@ export default defineCheck({
     noAccess: 'cannot use the API server: {error}',
     refusesPeers: {
       text: 'does not listen, and its kubelet is silent: {peer} logs "connection refused" for {address}',
-      repair: 'tail /var/log/pods/kube-system_etcd-*/etcd/*.log  # on Node {node}; shows why etcd has ended',
+      repair:
+        'tail /var/log/pods/kube-system_etcd-*/etcd/*.log  # on Node {node}; shows why etcd has ended. If the machine is off, start it',
     },
   },
   repair:
     'Correct the server or the certificate in /etc/kubernetes/{file} on Node {node}, or repair what the error names.',
   causedBy: {
-    'control-plane/static-pod-down': 'same-pod',
+    'control-plane/static-pod-down': ['same-pod', 'same-node'],
     'etcd/api-server-cannot-reach-etcd': 'cluster-wide',
     'control-plane/api-server-not-ready': 'cluster-wide',
     'access/cluster-certs-expiring': 'same-node',

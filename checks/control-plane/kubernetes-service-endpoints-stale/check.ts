@@ -34,7 +34,7 @@ export default defineCheck({
   },
   repair:
     'Remove --endpoint-reconciler-type from kube-apiserver.yaml on all control plane Nodes: the default is right.',
-  causedBy: { 'control-plane/component-not-ready': 'related' },
+  causedBy: { 'control-plane/component-not-ready': 'related', 'node/lease-stale': 'related' },
 
   examine(service, { cannotTell, derive, list, report, skip }) {
     const { namespace, name } = service.metadata;
@@ -66,7 +66,11 @@ export default defineCheck({
       const address = addresses[i] ?? '';
       const since = condition(server, 'Ready')?.lastTransitionTime;
       if (isReady(server) && !published.has(address))
-        report('left', { address: excerpt(address) }, { key: server.metadata.name, since });
+        report(
+          'left',
+          { address: excerpt(address) },
+          { key: server.metadata.name, since, related: withNodes([server]) },
+        );
     }
   },
 });
