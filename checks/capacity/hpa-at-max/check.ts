@@ -1,5 +1,6 @@
 import { HorizontalPodAutoscaler } from 'kubefault/resources';
 import { condition, defineCheck, latest } from 'kubefault/sdk';
+import { repairOf } from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -13,7 +14,8 @@ export default defineCheck({
   ignores: ['being-deleted'],
   grace: '15m',
   messages: { atMaximum: 'is ScalingLimited (TooManyReplicas): {target} needs more than maxReplicas {maximum}' },
-  repair: 'kubectl patch {object} -p \'{"spec":{"maxReplicas":NUMBER}}\'  # first check whether the Nodes have room',
+  repair: 'Raise maxReplicas if the Nodes have room. Otherwise lower the load, or raise the target of the metric.',
+  fields: ['maxReplicas', 'target'],
 
   examine(autoscaler, { cannotTell, report, skip }) {
     const { spec, status } = autoscaler;
@@ -27,7 +29,11 @@ export default defineCheck({
     // The condition does not get a new time when the minimum stops limiting the scaler and the maximum begins to.
     const since = latest([limited.lastTransitionTime, status?.lastScaleTime].flatMap(time => time ?? []));
     const target = `${scaleTargetRef?.kind ?? 'its target'} ${scaleTargetRef?.name ?? ''}`.trim();
-    report('atMaximum', { target, maximum: maxReplicas }, { since, path: ['spec', 'maxReplicas'] });
+    report(
+      'atMaximum',
+      { target, maximum: maxReplicas },
+      { since, path: ['spec', 'maxReplicas'], repair: () => repairOf(autoscaler) },
+    );
   },
 
   evidence: ({ spec, status }) =>

@@ -2,6 +2,7 @@ import { EventsOf } from 'kubefault/documents';
 import { Job, LimitRange, Pod } from 'kubefault/resources';
 import { defineCheck, describeRefused, excerpt, refusedWorkloads, workloads } from 'kubefault/sdk';
 import { forbids, isAboutLimitRange } from './facts.ts';
+import { repairOf } from './repair.ts';
 
 export default defineCheck({
   version: 2,
@@ -21,18 +22,22 @@ export default defineCheck({
   messages: {
     refused: {
       text: 'rejects {pods} (FailedCreate): {refusal}',
-      repair:
-        'kubectl set resources {workload} -n {object.namespace} --requests=cpu=CPU,memory=MEMORY --limits=cpu=CPU,memory=MEMORY',
+      repair: 'Bring the requests and limits of the Pods within the LimitRange, or widen the LimitRange.',
     },
   },
+  fields: ['spec.limits', 'container.resources'],
 
   examine(limitRange, { cannotTell, list, older, options, read, report }) {
     const { namespace } = limitRange.metadata;
     const { refused, unclear } = refusedWorkloads(namespace, isAboutLimitRange, { list, older, read }, options.window);
     const [first, ...others] = refused.filter(({ message }) => forbids(limitRange, message));
     if (first) {
-      const { pods, workload, since, related } = describeRefused([first, ...others]);
-      return report('refused', { pods, refusal: excerpt(first.message), workload }, { since, related });
+      const { pods, since, related } = describeRefused([first, ...others]);
+      return report(
+        'refused',
+        { pods, refusal: excerpt(first.message) },
+        { since, related, repair: () => repairOf(limitRange, [first, ...others]) },
+      );
     }
     if (unclear.length > 0) cannotTell('a workload may lack Pods, and no recent event shows the reason');
   },

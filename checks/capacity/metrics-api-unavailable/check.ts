@@ -8,7 +8,7 @@ import {
   Pod,
   Service,
 } from 'kubefault/resources';
-import { condition, defineCheck, excerpt, formatReadiness, formatRef } from 'kubefault/sdk';
+import { command, condition, defineCheck, describe, excerpt, formatReadiness, formatRef, input } from 'kubefault/sdk';
 import {
   behind,
   NodeMetricsV1,
@@ -21,6 +21,9 @@ import {
 const beta = { kind: 'APIService', name: 'v1beta1.metrics.k8s.io' } as const;
 /** Exists from Kubernetes v1.37 on. A server may offer both versions, and later only the stable version. */
 const stable = { kind: 'APIService', name: 'v1.metrics.k8s.io' } as const;
+
+const releases = 'https://github.com/kubernetes-sigs/metrics-server/releases/download';
+const install = command`kubectl apply -f ${releases}/${input('VERSION')}/components.yaml`;
 
 export default defineCheck({
   version: 2,
@@ -46,7 +49,7 @@ export default defineCheck({
     absent: {
       text: 'is not registered, and {users}',
       repair:
-        'kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml',
+        'Install metrics-server, in a version that supports this cluster. If metrics-server runs, apply its manifest again.',
     },
     unavailable: {
       text: 'is not available: {reason}: {words}',
@@ -55,7 +58,7 @@ export default defineCheck({
     incomplete: 'has no metrics for {nodes}: {names}',
     stale: 'has stale metrics for {nodes}: {names}',
   },
-  repair: 'kubectl logs service/{service} -n {namespace} --tail=20  # shows which kubelet cannot be scraped, and why',
+  repair: 'Find out from the log of the metrics server which kubelet cannot be scraped, and why.',
   causedBy: {
     'control-plane/aggregated-api-unavailable': 'same-object',
     'access/csr-pending': 'related',
@@ -71,7 +74,7 @@ export default defineCheck({
       const related = usersOfMetrics({ list }).slice(0, 20);
       if (related.length === 0 && options.required === 'auto') return skip('is not registered, and nothing needs it');
       const users = related[0] ? `${formatRef(related[0])} needs resource metrics` : 'the configuration requires it';
-      return report('absent', { users }, { related });
+      return report('absent', { users }, { related, repair: () => ({ fix: install }) });
     }
     const { namespace = 'kube-system', name: service = 'metrics-server' } = api.spec?.service ?? {};
     const server = { namespace, service };
@@ -86,14 +89,14 @@ export default defineCheck({
       return report(
         'unavailable',
         { ...server, reason, words: excerpt(message) },
-        { since, related: reader => behind(api, reader) },
+        { since, related: reader => behind(api, reader), repair: () => ({ look: describe(api) }) },
       );
     }
     const isOld = (time: string): boolean => older(time, options.maxAge);
     const samples = name === stable.name ? list(NodeMetricsV1) : list(NodeMetrics);
     for (const { message, data, nodes, since } of problemsOfSamples(list(Node), samples, isOld)) {
-      const dataAndServer = { ...data, ...server };
-      report(message, dataAndServer, {
+      report(message, data, {
+        repair: () => ({ look: command`kubectl logs ${{ kind: 'Service', namespace, name: service }} --tail=20` }),
         related: reader => [...behind(api, reader), ...servingRequests(nodes, reader.list(CertificateSigningRequest))],
         ...(since && { since, grace: options.maxAge }),
       });

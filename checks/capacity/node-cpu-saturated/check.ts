@@ -1,6 +1,6 @@
 import { KubeletStatsSummary } from 'kubefault/documents';
 import { Node } from 'kubefault/resources';
-import { amountsOf, defineCheck, distributionOf, isUnready } from 'kubefault/sdk';
+import { amountsOf, defineCheck, describe, distributionOf, isUnready } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -24,7 +24,7 @@ export default defineCheck({
     },
   },
   messages: { busy: 'uses {percent} % of its {cpus} CPUs' },
-  repair: 'kubectl top pods -A --sort-by=cpu  # limit or move the busiest Pods, or add a Node',
+  repair: 'Limit or move the busiest Pods, or add a Node.',
 
   examine(node, { cannotTell, options, read, report, skip }) {
     if (isUnready(node)) return skip('is NotReady');
@@ -33,6 +33,10 @@ export default defineCheck({
     const capacity = Number(amountsOf(node.status?.capacity).get('cpu') ?? 0n);
     if (usageNanoCores === undefined || capacity === 0) return cannotTell('its CPU usage is not reported');
     if (usageNanoCores <= capacity * options.maxUsageRatio) return;
-    report('busy', { percent: Math.round((usageNanoCores / capacity) * 100), cpus: capacity / 1e9 });
+    report(
+      'busy',
+      { percent: Math.round((usageNanoCores / capacity) * 100), cpus: capacity / 1e9 },
+      { repair: () => ({ look: describe(node) }) },
+    );
   },
 });

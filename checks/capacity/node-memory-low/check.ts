@@ -1,6 +1,6 @@
 import { KubeletStatsSummary } from 'kubefault/documents';
 import { Node } from 'kubefault/resources';
-import { defineCheck, distributionOf, formatBytes, isUnready } from 'kubefault/sdk';
+import { defineCheck, describe, distributionOf, formatBytes, isUnready } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -24,7 +24,7 @@ export default defineCheck({
     },
   },
   messages: { low: 'has only {available} of {capacity} memory available' },
-  repair: 'kubectl top pods -A --sort-by=memory  # set memory requests for the largest Pods, or add memory',
+  repair: 'Set memory requests and limits for the largest Pods, or add memory.',
 
   examine(node, { cannotTell, options, read, report, skip }) {
     if (isUnready(node)) return skip('is NotReady');
@@ -35,6 +35,10 @@ export default defineCheck({
       return cannotTell('its kubelet reports no memory usage');
     const capacity = availableBytes + workingSetBytes;
     if (workingSetBytes <= capacity * options.maxUsageRatio) return;
-    report('low', { available: formatBytes(availableBytes), capacity: formatBytes(capacity) });
+    report(
+      'low',
+      { available: formatBytes(availableBytes), capacity: formatBytes(capacity) },
+      { repair: () => ({ look: describe(node) }) },
+    );
   },
 });

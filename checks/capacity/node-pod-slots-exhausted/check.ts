@@ -1,5 +1,5 @@
 import { Node, Pod } from 'kubefault/resources';
-import { defineCheck, earliest, plural, toRef, unscheduledSince } from 'kubefault/sdk';
+import { defineCheck, earliest, plural, type Repair, showPodsOn, toRef, unscheduledSince } from 'kubefault/sdk';
 import { acceptsPods, podSlots } from './facts.ts';
 
 export default defineCheck({
@@ -34,14 +34,15 @@ export default defineCheck({
     const slots = derive(podSlots);
     const { used = 0, most = 0, waiting = [] } = slots.get(node.metadata.name) ?? {};
     if (most === 0) return cannotTell('does not report status.allocatable.pods');
+    const repair = (): Repair => ({ look: showPodsOn(node.metadata.name) });
     if (waiting.length > 0) {
       const text = `${plural(waiting.length, 'Pod')} ${waiting.length === 1 ? 'is' : 'are'}`;
       const since = earliest(waiting.flatMap(pod => unscheduledSince(pod) ?? pod.metadata.creationTimestamp ?? []));
       // An autoscaler may be adding a Node. The checks of scheduling have the same grace.
-      return report('full', { used, most, waiting: text }, { since, grace: '2m', related: waiting.map(toRef) });
+      return report('full', { used, most, waiting: text }, { since, grace: '2m', related: waiting.map(toRef), repair });
     }
     const isFull = (slot: { readonly used: number; readonly most: number }): boolean =>
       slot.used / slot.most > options.maxRatio;
-    if (isFull({ used, most }) && [...slots.values()].every(isFull)) report('nearlyFull', { used, most });
+    if (isFull({ used, most }) && [...slots.values()].every(isFull)) report('nearlyFull', { used, most }, { repair });
   },
 });

@@ -1,7 +1,18 @@
 import { EventsOf } from 'kubefault/documents';
 import { Job, Pod, ResourceQuota } from 'kubefault/resources';
-import { defineCheck, describeRefused, excerpt, lastWritten, refusedWorkloads, workloads } from 'kubefault/sdk';
-import { namesQuota, uncountedIn, usageOf } from './facts.ts';
+import {
+  command,
+  defineCheck,
+  describe,
+  describeRefused,
+  excerpt,
+  lastWritten,
+  type Repair,
+  refusedWorkloads,
+  workloads,
+} from 'kubefault/sdk';
+import { fieldsIn, namesQuota, uncountedIn, usageOf } from './facts.ts';
+import { makeRoom, meetDemands } from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -27,17 +38,16 @@ export default defineCheck({
     exhausted: 'has no room for {pods} (FailedCreate): {refusal}',
     demanding: {
       text: 'rejects {pods}, which lack required requests or limits: {refusal}',
-      repair:
-        'kubectl set resources {workload} -n {object.namespace} --limits=cpu=CPU,memory=MEMORY  # or add a LimitRange with defaults',
+      repair: 'Set the required requests and limits in the Pod template, or add a LimitRange with defaults.',
     },
     nearlyUsed: { text: 'is at or near its limit: {usage}', severity: 'low' },
     notCounted: {
       text: 'limits {resources}, which this cluster does not count: the limit has no effect',
       severity: 'low',
-      repair: 'kubectl edit {object}  # under spec.hard, correct or remove the limits that are not counted',
+      repair: 'Correct or remove the limits under spec.hard that are not counted.',
     },
   },
-  repair: 'kubectl edit {object}  # raise the limit under spec.hard, or delete what the namespace does not need',
+  repair: 'Raise the limit under spec.hard, or delete what the namespace does not need.',
 
   examine(quota, { cannotTell, list, older, options, read, report }) {
     const { name, namespace } = quota.metadata;
@@ -47,8 +57,13 @@ export default defineCheck({
       const mine = refused.filter(({ message: words }) => /exceeded quota/.test(words) === (message === 'exhausted'));
       const [first, ...others] = mine;
       if (!first) continue;
-      const { pods, workload, since, related } = describeRefused([first, ...others]);
-      report(message, { pods, refusal: excerpt(first.message), workload }, { since, related });
+      const { pods, since, related } = describeRefused([first, ...others]);
+      const repair = (): Repair => (message === 'exhausted' ? makeRoom(quota, mine) : meetDemands(quota, first));
+      report(
+        message,
+        { pods, refusal: excerpt(first.message) },
+        { since, related, repair, fields: fieldsIn(quota, first) },
+      );
     }
     if (refused.length > 0) return;
     const usage = usageOf(quota);
@@ -59,9 +74,14 @@ export default defineCheck({
     if (usage.some(({ ratio }) => ratio === undefined)) cannotTell('has a limit that is not a quantity');
     const full = usage.filter(({ ratio = 0 }) => ratio >= options.warnRatio);
     const text = full.map(({ resource, used, hard }) => `${used} of ${hard} ${resource}`).join(', ');
-    if (full.length > 0) report('nearlyUsed', { usage: text });
+    if (full.length > 0) report('nearlyUsed', { usage: text }, { repair: () => ({ look: describe(quota) }) });
     const uncounted = uncountedIn(quota);
-    if (uncounted.length > 0) report('notCounted', { resources: excerpt(uncounted.join(', ')) });
+    if (uncounted.length > 0)
+      report(
+        'notCounted',
+        { resources: excerpt(uncounted.join(', ')) },
+        { repair: () => ({ look: command`kubectl api-resources --namespaced -o name` }) },
+      );
     if (unclear.length > 0) cannotTell('a workload may lack Pods, and no recent event shows the reason');
   },
 

@@ -1,5 +1,5 @@
 import type { ResourceQuota } from 'kubefault/resources';
-import { parseQuantity } from 'kubefault/sdk';
+import { parseQuantity, type Refusal } from 'kubefault/sdk';
 
 /** Does the API server name this quota: `exceeded quota: NAME, requested: ...` or `failed quota: NAME: must specify ...`? */
 export const namesQuota = (message: string, quota: string): boolean =>
@@ -14,6 +14,26 @@ export const uncountedIn = ({ spec, status }: ResourceQuota): readonly string[] 
   Object.entries(spec?.hard ?? {}).flatMap(([resource, hard]) => {
     const isNoted = resource.startsWith('count/') && status?.hard?.[resource] === hard;
     return isNoted && status?.used?.[resource] === undefined ? [resource] : [];
+  });
+
+/** The limits of the quota that a refusal names. */
+export function limitsIn({ spec }: ResourceQuota, { message }: Refusal): readonly string[] {
+  const [, reason = ''] = /(?:requested:|must specify) (.*)/.exec(message) ?? [];
+  return Object.keys(spec?.hard ?? {}).filter(limit => reason.split(/[\s,;=]/).includes(limit));
+}
+
+/** The field of a container that a limit counts: `['requests', 'cpu']` for `cpu`. Undefined: the limit counts objects. */
+export function countedField(limit: string): readonly ['requests' | 'limits', string] | undefined {
+  if (/^(?:cpu|memory|ephemeral-storage|hugepages-.*)$/.test(limit)) return ['requests', limit];
+  const [, field, resource] = /^(requests|limits)\.(.*)/.exec(limit) ?? [];
+  return resource ? [field === 'limits' ? 'limits' : 'requests', resource] : undefined;
+}
+
+/** The fields whose change can cause a refusal. A full quota also refuses a good revision. */
+export const fieldsIn = (quota: ResourceQuota, refusal: Refusal): readonly string[] =>
+  limitsIn(quota, refusal).flatMap(limit => {
+    const field = countedField(limit);
+    return [`spec.hard.${limit}`, ...(field ? [`resources.${field.join('.')}`] : [])];
   });
 
 /** One resource that a quota limits. */

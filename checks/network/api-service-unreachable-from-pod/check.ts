@@ -1,6 +1,6 @@
 import { ProbeConnection, ProbePlaces } from 'kubefault/documents';
 import { EndpointSlice, Node, Pod, Service } from 'kubefault/resources';
-import { defineCheck, placeOn, prefetch, readyEndpoints, slicesOf, toRef } from 'kubefault/sdk';
+import { defineCheck, placeOn, prefetch, readyEndpoints, showDroppingRules, slicesOf, toRef } from 'kubefault/sdk';
 
 const api = { namespace: 'default', name: 'kubernetes' } as const;
 
@@ -66,6 +66,7 @@ export default defineCheck({
       return report('maybePolicy', { ...data, apis: policyApis.join(' or ') });
     const labels = { matchLabels: { 'k8s-app': 'kube-proxy' } };
     report(direct === 'connected' ? 'serviceFails' : 'nothingAnswers', data, {
+      repair: () => ({ look: showDroppingRules(from) }),
       related: reader => [service, ...reader.list(Pod, { namespace: 'kube-system', node: from, labels })].map(toRef),
     });
   },

@@ -1,9 +1,11 @@
 import { EventsOf } from 'kubefault/documents';
 import { DaemonSet, Node, Pod, ServiceAccount } from 'kubefault/resources';
 import {
+  command,
   condition,
   daemonSetSuits,
   defineCheck,
+  describe,
   formatRef,
   isBeingDeleted,
   isLeaving,
@@ -23,6 +25,8 @@ import {
   traceOfAgent,
   whyNoAgent,
 } from './facts.ts';
+
+const agentFails = { ...podsNotRunning('related'), 'workload/replica-creation-blocked': 'related' } as const;
 
 export default defineCheck({
   version: 3,
@@ -57,9 +61,9 @@ export default defineCheck({
     },
   },
   repair: 'Repair the error that the events report. If the Pod hangs, delete the Pod: its DaemonSet creates a new Pod.',
+  fields: ['container.image', 'container.command', 'container.args', 'container.env', 'readinessProbe', 'volumes'],
   causedBy: {
-    ...podsNotRunning('related'),
-    'workload/replica-creation-blocked': 'related',
+    ...agentFails,
     'node/heartbeat-lost': 'same-node',
     'node/internal-ip-conflict': 'same-node',
     'network/pod-cidr-invalid': 'same-node',
@@ -76,7 +80,17 @@ export default defineCheck({
     const isCovered = onNode.some(set => !addsToNetwork(set));
     const primary = agents.filter(set => !addsToNetwork(set));
     if (!isCovered && primary.some(({ metadata }) => options.agents.includes(metadata.name)))
-      return report('notCovered', { agents: primary.map(nameOf).join(', ') }, { since: excludedSince(node, primary) });
+      return report(
+        'notCovered',
+        { agents: primary.map(nameOf).join(', ') },
+        {
+          since: excludedSince(node, primary),
+          related: primary.map(toRef),
+          notCausedBy: Object.keys(agentFails),
+          fields: ['nodeSelector', 'nodeAffinity', 'tolerations'],
+          repair: () => ({ look: command`kubectl get daemonsets -A` }),
+        },
+      );
     const trace = isCovered ? undefined : traceOfAgent(node, options.agents, { derive, list });
     if (trace) return cannotTell(`has no CNI agent, but ${trace}`);
     if (onNode.length === 0) {
@@ -90,7 +104,11 @@ export default defineCheck({
       if (isReady) continue;
       const key = formatRef(toRef(set));
       const hasHealthyPeer = (): boolean => derive(setsWithReadyPod).has(key);
-      report('notReady', { agent: nameOf(set), problem }, { key, since, related, hasHealthyPeer });
+      report(
+        'notReady',
+        { agent: nameOf(set), problem },
+        { key, since, related, hasHealthyPeer, repair: () => ({ look: describe(related[0] ?? set) }) },
+      );
     }
   },
 

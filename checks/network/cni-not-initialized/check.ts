@@ -8,6 +8,7 @@ import {
   isLeaving,
   isNetworkAgent,
   isReady,
+  showPodsOn,
   toRef,
 } from 'kubefault/sdk';
 
@@ -35,7 +36,7 @@ export default defineCheck({
       severity: 'critical',
     },
   },
-  repair: 'kubectl apply -f FILE  # the manifest of your CNI plugin. If already installed, restart its Pod on the Node',
+  repair: 'Apply the manifest of your CNI plugin. If the plugin is installed, restart its Pod on the Node.',
   causedBy: { 'network/cni-agent-unavailable': 'same-node', 'node/kubelet-config-invalid': 'same-node' },
 
   examine(node, { cannotTell, list, older, report, skip }) {
@@ -47,7 +48,11 @@ export default defineCheck({
     if (!ready.message) return cannotTell('is NotReady without a message');
     if (!noNetwork.test(ready.message)) return;
     const hasHealthyPeer = (): boolean => list(Node).some(isReady);
-    report('notInitialized', { message: excerpt(ready.message, 200) }, { hasHealthyPeer });
+    report(
+      'notInitialized',
+      { message: excerpt(ready.message, 200) },
+      { hasHealthyPeer, repair: () => ({ look: showPodsOn(node.metadata.name) }) },
+    );
   },
 
   *evidence(node, { list }) {

@@ -1,6 +1,6 @@
 import { type ConnectionResult, ProbeConnection, type ProbePlace, ProbePlaces, probePort } from 'kubefault/documents';
 import { Node } from 'kubefault/resources';
-import { defineCheck, joinSome, placeOn, prefetch } from 'kubefault/sdk';
+import { command, defineCheck, joinSome, onNode, placeOn, prefetch, showDroppingRules } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -68,10 +68,14 @@ export default defineCheck({
     const isEveryPair = places.every(other => failuresOf(other).length === places.length - 1);
     // A policy denies connections on one Node too. A fault between the Nodes does not.
     const onSameNode = { ...connection(place, place), fromIsolated: true } as const;
-    if (result === 'stalled') report('stalled', data);
+    if (result === 'stalled')
+      report('stalled', data, { repair: () => ({ look: onNode(place.node, command`ip link`) }) });
     else if (isEveryPair && policyApis.length > 0 && read(ProbeConnection, onSameNode) !== 'connected')
       report('maybePolicy', { result, apis: policyApis.join(' or ') });
-    else report(isEveryPair && places.length > 2 ? 'everyNode' : 'unreachable', data);
+    else
+      report(isEveryPair && places.length > 2 ? 'everyNode' : 'unreachable', data, {
+        repair: () => ({ look: showDroppingRules(place.node) }),
+      });
   },
 });
 

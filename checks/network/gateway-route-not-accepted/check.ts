@@ -1,5 +1,6 @@
-import { defineCheck, excerpt, formatRef } from 'kubefault/sdk';
+import { defineCheck, describe, excerpt, formatRef } from 'kubefault/sdk';
 import { Gateway, GRPCRoute, HTTPRoute, parentsOf } from './facts.ts';
+import { correctParent } from './repair.ts';
 
 export default defineCheck({
   version: 2,
@@ -16,24 +17,24 @@ export default defineCheck({
   messages: {
     rejected: 'is not Accepted by {parent}: {reason}',
     unresolved: 'is Accepted by {parent}, but ResolvedRefs is False: {reason}',
-    noGateway: 'refers to {parent}, which does not exist',
+    noGateway: { text: 'refers to {parent}, which does not exist', repair: 'Create {parent}, or correct parentRefs.' },
     noAnswer: {
       text: 'refers to {parent}, but no controller has reported a status',
-      repair: 'kubectl get gatewayclasses  # the GatewayClass must exist, and its controller must be running',
+      repair: 'Check that the GatewayClass of the Gateway exists, and that its controller runs.',
     },
   },
-  repair: 'kubectl describe {object}  # correct the error that the condition reports',
+  repair: 'Correct the error that the condition reports.',
 
   examine(route, { cannotTell, get, report, skip }) {
     const parents = parentsOf(route);
     if (parents.length === 0) return skip('has no parentRefs');
-    for (const { kind, namespace, name, isGateway, key, reports } of parents) {
+    for (const [index, { kind, namespace, name, isGateway, key, reports }] of parents.entries()) {
       const ref = { kind, namespace, name };
       const parent = formatRef(ref);
-      const at = { key, related: [ref] };
+      const at = { key, related: [ref], repair: () => ({ look: describe(route) }) };
       // A controller can leave its old status on the route after the Gateway is gone.
       if (isGateway && !get(Gateway, { namespace, name })) {
-        report('noGateway', { parent }, at);
+        report('noGateway', { parent }, { ...at, repair: reader => correctParent(route, index, ref, reader) });
         continue;
       }
       const { generation } = route.metadata;

@@ -1,6 +1,18 @@
 import { NodeSettings } from 'kubefault/documents';
 import { DaemonSet, Node } from 'kubefault/resources';
-import { defineCheck, settingsOfMachine } from 'kubefault/sdk';
+import { type Command, command, defineCheck, inOrder, onNode, type Repair, settingsOfMachine } from 'kubefault/sdk';
+
+const ipv4 = 'net.ipv4.ip_forward';
+const ipv6 = 'net.ipv6.conf.all.forwarding';
+
+/** The file is read last at boot, so that its value wins. */
+const turnOn = (name: string): Command =>
+  command`sysctl -w ${name}=1 && echo ${name}=1 >> /etc/sysctl.d/zz-kubernetes.conf`;
+
+const filterBridges = inOrder(
+  command`modprobe br_netfilter && echo br_netfilter >> /etc/modules-load.d/kubernetes.conf`,
+  turnOn('net.bridge.bridge-nf-call-iptables'),
+);
 
 export default defineCheck({
   version: 2,
@@ -17,14 +29,12 @@ export default defineCheck({
   messages: {
     forwarding: {
       text: 'does not forward packets: {name} is {value}',
-      repair:
-        'echo {name}=1 >> /etc/sysctl.d/zz-forwarding.conf && sysctl -p /etc/sysctl.d/zz-forwarding.conf  # on Node {object.name}',
+      repair: 'Set {name} to 1 on the Node, now and in /etc/sysctl.d.',
     },
     bridge: {
       text: 'does not pass bridged traffic to iptables: net.bridge.bridge-nf-call-iptables is {value}',
       severity: 'medium',
-      repair:
-        'modprobe br_netfilter && echo net.bridge.bridge-nf-call-iptables=1 >> /etc/sysctl.d/zz-bridge.conf && sysctl -p /etc/sysctl.d/zz-bridge.conf  # on Node {object.name}',
+      repair: 'Load the module br_netfilter on the Node, and set net.bridge.bridge-nf-call-iptables to 1.',
     },
   },
 
@@ -38,12 +48,25 @@ export default defineCheck({
     const addresses = addressesOfPods(node);
     const hasIpv6 = addresses.some(address => address.includes(':'));
     const hasIpv4 = !hasIpv6 || addresses.some(address => !address.includes(':'));
-    if (hasIpv4 && forwarding !== '1') report('forwarding', { name: 'net.ipv4.ip_forward', value: forwarding });
+    const onThisNode = (fix: Command, warning?: string) => (): Repair => ({
+      fix: onNode(node.metadata.name, fix),
+      warning,
+    });
+    if (hasIpv4 && forwarding !== '1')
+      report('forwarding', { name: ipv4, value: forwarding }, { repair: onThisNode(turnOn(ipv4)) });
     if (hasIpv6 && forwardingIPv6 === '0')
-      report('forwarding', { name: 'net.ipv6.conf.all.forwarding', value: forwardingIPv6 }, { key: 'IPv6' });
+      report(
+        'forwarding',
+        { name: ipv6, value: forwardingIPv6 },
+        {
+          key: 'IPv6',
+          repair: onThisNode(turnOn(ipv6), 'The Node then ignores router advertisements, unless accept_ra is 2.'),
+        },
+      );
     // Only some CNI plugins connect Pods with a Linux bridge.
     const hasBridge = list(DaemonSet).some(({ metadata }) => metadata.name.includes('flannel'));
-    if (hasIpv4 && hasBridge && bridgeFilter !== '1') report('bridge', { value: bridgeFilter });
+    if (hasIpv4 && hasBridge && bridgeFilter !== '1')
+      report('bridge', { value: bridgeFilter }, { repair: onThisNode(filterBridges) });
   },
 });
 

@@ -1,5 +1,6 @@
 import { Ingress, Secret } from 'kubefault/resources';
 import { defineCheck, lastWritten, shifted } from 'kubefault/sdk';
+import { correctName, writeCertificate } from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -33,8 +34,7 @@ export default defineCheck({
       text: 'uses Secret {secret} for TLS, which does not exist',
       severity: 'medium',
       confidence: 'suspected',
-      repair:
-        'kubectl get secrets -n {object.namespace}  # create {secret}, or correct its name: kubectl edit {object}',
+      repair: 'Create Secret {secret}, or correct secretName in the Ingress.',
     },
     noCertificate: {
       text: 'uses Secret {secret} for TLS, which has no key tls.crt',
@@ -43,18 +43,33 @@ export default defineCheck({
     },
   },
   repair:
-    'kubectl create secret tls {secret} -n {object.namespace} --cert=CHAIN_FILE --key=KEY_FILE --dry-run=client -o yaml | kubectl apply -f -  # if a controller such as cert-manager writes the Secret, repair the renewal there',
+    'Write a valid certificate into Secret {secret}. If a controller such as cert-manager writes the Secret, repair the renewal there.',
 
-  examine({ metadata, spec }, { cannotTell, get, older, options, report, skip }) {
+  examine(ingress, { cannotTell, get, older, options, report, skip }) {
+    const { metadata, spec } = ingress;
     const { namespace } = metadata;
     const names = new Set((spec?.tls ?? []).flatMap(({ secretName }) => secretName || []));
     if (names.size === 0) return skip('names no TLS Secret');
     for (const secret of names) {
       const found = get(Secret, { namespace, name: secret });
-      const at = { key: secret, related: [{ kind: 'Secret', namespace, name: secret }] };
+      const at = {
+        key: secret,
+        related: [{ kind: 'Secret', namespace, name: secret }],
+        repair: () => writeCertificate(ingress, secret),
+      };
       if (!found) {
         // An issuer such as cert-manager creates the Secret minutes after the Ingress.
-        report('noSecret', { secret }, { ...at, since: lastWritten(metadata, 'spec'), grace: '15m' });
+        report(
+          'noSecret',
+          { secret },
+          {
+            ...at,
+            since: lastWritten(metadata, 'spec'),
+            grace: '15m',
+            fields: ['secretName'],
+            repair: reader => correctName(ingress, secret, reader),
+          },
+        );
         continue;
       }
       if (!found.validityOfChain) {

@@ -1,5 +1,6 @@
 import { Ingress, Service } from 'kubefault/resources';
 import { defineCheck, groupBy } from 'kubefault/sdk';
+import { correctPort, correctService, type Path } from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -17,19 +18,19 @@ export default defineCheck({
   messages: {
     noService: {
       text: 'routes {places} to Service {service}, which does not exist',
-      repair:
-        'kubectl get services -n {object.namespace}  # create {service}, or correct its name: kubectl edit {object}',
+      repair: 'Create Service {service}, or correct its name in the Ingress.',
     },
     noPort: {
       text: 'routes {places} to port {port} of Service {service}, which has {ports}',
-      repair: 'kubectl edit {object}  # use a port of Service {service}',
+      repair: 'Use a port of Service {service} in the Ingress.',
     },
     targetPort: {
       text: 'routes {places} to port {port}, which is a targetPort of Service {service}; many ingress controllers reject that',
       severity: 'medium',
-      repair: 'kubectl edit {object}  # use a port of Service {service}',
+      repair: 'Use a port of Service {service} in the Ingress.',
     },
   },
+  fields: ['service.name', 'service.port', 'spec.ports'],
 
   examine(ingress, { get, report, skip }) {
     const { namespace } = ingress.metadata;
@@ -39,9 +40,18 @@ export default defineCheck({
       const [{ service: name, port } = { service: '', port: '' }] = same;
       const places = same.length > 1 ? `${same[0]?.place} and ${same.length - 1} more` : `${same[0]?.place}`;
       const service = get(Service, { namespace, name });
-      const at = { key, related: [{ kind: 'Service', namespace, name }] };
+      const paths = same.map(({ path }) => path);
+      const at = {
+        key,
+        related: [{ kind: 'Service', namespace, name }],
+        repair: () => correctPort(ingress, paths, port, service),
+      };
       if (!service) {
-        report('noService', { places, service: name }, at);
+        report(
+          'noService',
+          { places, service: name },
+          { ...at, repair: reader => correctService(ingress, paths, { name, port }, reader) },
+        );
         continue;
       }
       // The ingress controller resolves an ExternalName in cluster DNS, and accepts any port.
@@ -64,16 +74,27 @@ interface Backend {
   readonly service: string;
   /** The name or the number of the port. */
   readonly port: string;
+  /** The field path of `service` in the Ingress. */
+  readonly path: Path;
 }
 
 function backendsOf({ spec }: Ingress): readonly Backend[] {
-  const paths = (spec?.rules ?? []).flatMap(({ host = '*', http }) =>
-    (http?.paths ?? []).map(({ backend, path = '/' }) => ({ backend, place: `${host}${path}` })),
+  const paths = (spec?.rules ?? []).flatMap(({ host = '*', http }, i) =>
+    (http?.paths ?? []).map(({ backend, path = '/' }, j) => ({
+      backend,
+      place: `${host}${path}`,
+      path: ['spec', 'rules', i, 'http', 'paths', j, 'backend', 'service'],
+    })),
   );
-  return [...paths, { backend: spec?.defaultBackend, place: 'other requests' }].flatMap(({ backend, place }) => {
+  const others = {
+    backend: spec?.defaultBackend,
+    place: 'other requests',
+    path: ['spec', 'defaultBackend', 'service'],
+  };
+  return [...paths, others].flatMap(({ backend, place, path }) => {
     const { name: service, port } = backend?.service ?? {};
     // AWS Load Balancer Controller then reads an annotation of the Ingress, and no Service exists.
     if (!service || port?.name === 'use-annotation') return [];
-    return [{ place, service, port: port?.name ?? String(port?.number) }];
+    return [{ place, path, service, port: port?.name ?? String(port?.number) }];
   });
 }

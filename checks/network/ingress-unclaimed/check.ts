@@ -1,5 +1,5 @@
 import { Ingress, IngressClass } from 'kubefault/resources';
-import { defineCheck } from 'kubefault/sdk';
+import { appliedSpecOf, command, defineCheck, describe, input, misspelt, patch, type Repair } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -29,21 +29,30 @@ export default defineCheck({
     },
     noAddress: {
       text: 'has no address from the controller of its IngressClass {class}',
-      repair: 'kubectl describe {object}  # the events or the log of the ingress controller show why',
+      repair:
+        'Find out from the events of the Ingress, or from the log of its controller, why the Ingress gets no address.',
     },
   },
-  repair: 'kubectl get ingressclasses  # set ingressClassName to a listed class: kubectl edit {object}',
+  repair: 'Set ingressClassName to an IngressClass that exists. If none exists, install an ingress controller.',
+  fields: ['ingressClassName'],
 
-  examine({ metadata, spec, status }, { get, list, options, report }) {
+  examine(ingress, { get, list, options, report }) {
+    const { metadata, spec, status } = ingress;
     if ((status?.loadBalancer?.ingress ?? []).length > 0) return;
     const byAnnotation = metadata.annotations?.['kubernetes.io/ingress.class'];
     const name = spec?.ingressClassName ?? byAnnotation;
+    const repair = (): Repair => setClass(ingress, list(IngressClass));
     if (name === undefined) {
-      if (!list(IngressClass).some(isDefault)) return report('noClass', {});
+      if (!list(IngressClass).some(isDefault)) return report('noClass', {}, { repair });
     } else if (byAnnotation === undefined && !get(IngressClass, { name }))
-      return report('classMissing', { class: name });
+      return report('classMissing', { class: name }, { repair });
     // Cloud providers need minutes for a new load balancer.
-    if (options.requireAddress) report('noAddress', { class: name ?? '(default)' }, { grace: '10m' });
+    if (options.requireAddress)
+      report(
+        'noAddress',
+        { class: name ?? '(default)' },
+        { grace: '10m', repair: () => ({ look: describe(ingress) }) },
+      );
   },
 
   evidence: (_, { list }) => [
@@ -58,3 +67,18 @@ export default defineCheck({
 /** The API server gives the default class to each new Ingress that names no class. */
 const isDefault = ({ metadata }: IngressClass): boolean =>
   metadata.annotations?.['ingressclass.kubernetes.io/is-default-class'] === 'true';
+
+/** Sets the last applied class, the class with a similar name, or the only class. */
+function setClass(ingress: Ingress, classes: readonly IngressClass[]): Repair {
+  const names = classes.map(({ metadata }) => metadata.name);
+  const look = command`kubectl get ingressclasses`;
+  const set = (ingressClassName: unknown): Repair => ({ fix: patch(ingress, { spec: { ingressClassName } }) });
+  const applied = names.find(name => name === appliedSpecOf(ingress)?.ingressClassName);
+  const meant = applied ?? misspelt(ingress.spec?.ingressClassName ?? '', names);
+  if (meant !== undefined) return set(meant);
+  if (names.length !== 1) return names.length === 0 ? { look } : { ...set(input('CLASS')), look };
+  return {
+    ...set(names[0]),
+    warning: `Publishes the Ingress through the controller of ${names[0]}, which may be public.`,
+  };
+}

@@ -8,11 +8,14 @@ import {
   isLive,
   isUnderPolicy,
   latest,
+  type Repair,
+  restorePolicy,
   selectedPods,
   servicesNeededBy,
   toRef,
 } from 'kubefault/sdk';
 import { neededPorts } from './facts.ts';
+import { allowClient } from './repair.ts';
 
 /** A policy of another kind, such as CiliumNetworkPolicy, may allow the traffic. */
 const confidence = 'suspected';
@@ -33,14 +36,15 @@ export default defineCheck({
     notAdmitted: {
       text: 'needs {service}, but the NetworkPolicies of the Service deny ingress from the Pod: {policies}',
       confidence,
-      repair: 'kubectl edit networkpolicy {policy} -n {namespace}  # allow ingress from the Pod',
+      repair: 'Allow ingress from the Pod in NetworkPolicy {namespace}/{policy}.',
     },
     notLetOut: {
       text: 'needs {service}, but the NetworkPolicies of the Pod deny egress to the Service: {policies}',
       confidence,
-      repair: 'kubectl edit networkpolicy {policy} -n {namespace}  # allow egress to the Pods of the Service',
+      repair: 'Allow egress to the Pods of the Service in NetworkPolicy {namespace}/{policy}.',
     },
   },
+  fields: ['spec.ingress', 'spec.egress', 'spec.podSelector', 'policyTypes'],
   causedBy: { 'network/network-policy-isolates-service': 'related' },
 
   examine(pod, { get, list, report, skip }) {
@@ -57,10 +61,15 @@ export default defineCheck({
       const ports = neededPorts(pod, service, { get, list });
 
       /** The policies that block traffic to every server, in one direction. Empty: a server is reachable. */
-      const blockingPolicies = (direction: 'Egress' | 'Ingress'): readonly NetworkPolicy[] => {
+      const blockingPolicies = (
+        direction: 'Egress' | 'Ingress',
+        stateOf = (policy: NetworkPolicy): NetworkPolicy => policy,
+      ): readonly NetworkPolicy[] => {
         const isEgress = direction === 'Egress';
         const namespace = (isEgress ? pod : service).metadata.namespace ?? '';
-        const policies = list(NetworkPolicy, { namespace }).filter(policy => allowRules(policy, direction));
+        const policies = list(NetworkPolicy, { namespace })
+          .map(stateOf)
+          .filter(policy => allowRules(policy, direction));
         const involved = new Set<NetworkPolicy>();
         for (const server of servers) {
           const [selected, peer] = isEgress ? [pod, server] : [server, pod];
@@ -86,7 +95,11 @@ export default defineCheck({
         const names = involved.map(({ metadata }) => metadata.name).join(', ');
         const data = { service: formatRef(ref), policies: names, policy: name, namespace };
         const since = latest(involved.flatMap(({ metadata }) => metadata.creationTimestamp ?? []));
-        report(message, data, { key: formatRef(ref), since, related: [ref, ...involved.map(toRef)] });
+        const worksWith = (earlier: NetworkPolicy): boolean =>
+          blockingPolicies(direction, found => (found.metadata === earlier.metadata ? earlier : found)).length === 0;
+        const repair = (): Repair | undefined =>
+          restorePolicy(list(NetworkPolicy, { namespace }), worksWith) ?? allowClient(pod, service, ports, direction);
+        report(message, data, { key: formatRef(ref), since, related: [ref, ...involved.map(toRef)], repair });
       }
     }
   },

@@ -11,7 +11,10 @@ import {
   isDnsService,
   isLive,
   isUnderPolicy,
+  jsonPatch,
+  lastingLabels,
   nameSome,
+  type Repair,
   toRef,
 } from 'kubefault/sdk';
 
@@ -34,9 +37,10 @@ export default defineCheck({
       text: 'allows some egress from {pods}, but no NetworkPolicy allows egress to cluster DNS',
       // A policy of another kind, such as CiliumNetworkPolicy, may allow the queries.
       confidence: 'suspected',
-      repair: 'kubectl edit {object}  # allow egress to port {port}, UDP and TCP, in namespace {dns}',
+      repair: 'Allow egress to port {port}, UDP and TCP, in namespace {dns}.',
     },
   },
+  fields: ['spec.egress'],
 
   examine(policy, { derive, get, list, report, settings, skip }) {
     if (!allowRules(policy, 'Egress')?.some(reachesByName)) return skip('allows no egress that needs DNS');
@@ -66,7 +70,10 @@ export default defineCheck({
       port: dnsPortsOf(server)[0] ?? 53,
       dns: server.metadata.namespace ?? '',
     };
-    report('noDns', data, { related: blocked.slice(0, 10).map(toRef) });
+    report('noDns', data, {
+      related: blocked.slice(0, 10).map(toRef),
+      repair: () => allowDns(policy, server, data.port, caches.length > 0 ? addresses : []),
+    });
   },
 });
 
@@ -88,3 +95,16 @@ const dnsPortsOf = (server: Pod): readonly number[] => {
 /** Does a rule allow destinations that Pods usually find by name? A rule for single addresses does not. */
 const reachesByName = ({ peers }: AllowRule): boolean =>
   peers.length === 0 || peers.some(({ ipBlock }) => !ipBlock || ipBlock.cidr?.endsWith('/0'));
+
+/** Adds a rule for the Pods of cluster DNS. A cache on the Node has no Pod IP address, so it needs its `addresses`. */
+function allowDns(policy: NetworkPolicy, { metadata }: Pod, port: number, addresses: readonly string[]): Repair {
+  const app = metadata.labels?.['k8s-app'];
+  const servers = {
+    namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': metadata.namespace } },
+    podSelector: { matchLabels: app ? { 'k8s-app': app } : lastingLabels(metadata.labels) },
+  };
+  const blocks = addresses.map(address => ({ ipBlock: { cidr: `${address}/${address.includes(':') ? 128 : 32}` } }));
+  const value = { to: [servers, ...blocks], ports: ['UDP', 'TCP'].map(protocol => ({ protocol, port })) };
+  const fix = jsonPatch(policy, { op: 'add', path: ['spec', 'egress', '-'], value });
+  return { fix, warning: 'Allows DNS queries from all Pods of the policy.' };
+}

@@ -1,4 +1,4 @@
-import { EndpointSlice, NetworkPolicy, Pod, Service } from 'kubefault/resources';
+import { EndpointSlice, Ingress, NetworkPolicy, Pod, Service } from 'kubefault/resources';
 import {
   allowRules,
   allowsPort,
@@ -10,12 +10,12 @@ import {
   selectedPods,
   toRef,
 } from 'kubefault/sdk';
+import { repairOf } from './repair.ts';
 
 /** A policy of another kind, such as CiliumNetworkPolicy, may allow the traffic. */
 const confidence = 'suspected';
 
-const repair =
-  'kubectl edit networkpolicy {policy} -n {object.namespace}  # allow ingress on the targetPort: {ports}' as const;
+const repair = 'Allow ingress on the targetPort in NetworkPolicy {policy}: {ports}.' as const;
 
 export default defineCheck({
   version: 1,
@@ -27,6 +27,7 @@ export default defineCheck({
   subject: Service,
   ignores: ['being-deleted'],
   reads: [EndpointSlice, NetworkPolicy, Pod],
+  enriches: [Ingress],
   // Often a policy that denies everything is created moments before the policies that allow something.
   grace: '1m',
   messages: {
@@ -41,6 +42,7 @@ export default defineCheck({
       repair,
     },
   },
+  fields: ['spec.ingress', 'spec.podSelector', 'policyTypes', 'targetPort'],
 
   examine(service, { list, report, skip }) {
     const { namespace = '' } = service.metadata;
@@ -66,6 +68,9 @@ export default defineCheck({
     };
     const since = latest(involved.flatMap(({ metadata }) => metadata.creationTimestamp ?? []));
     const at = { since, related: [...involved, ...pods.slice(0, 5)].map(toRef) };
-    report(rulesFor.every(({ rules }) => rules.length === 0) ? 'nobody' : 'otherPorts', data, at);
+    report(rulesFor.every(({ rules }) => rules.length === 0) ? 'nobody' : 'otherPorts', data, {
+      ...at,
+      repair: reader => repairOf(service, { pods, ports, policies }, reader),
+    });
   },
 });

@@ -1,5 +1,5 @@
 import { Node } from 'kubefault/resources';
-import { condition, defineCheck, excerpt, latest, workerNodes } from 'kubefault/sdk';
+import { command, condition, defineCheck, excerpt, latest, showPodsOn, workerNodes } from 'kubefault/sdk';
 
 const key = 'node.kubernetes.io/network-unavailable';
 
@@ -23,11 +23,10 @@ export default defineCheck({
     },
     taintLeft: {
       text: 'accepts no new Pods because of the taint network-unavailable, but does not report NetworkUnavailable',
-      repair: 'kubectl taint node {object.name} node.kubernetes.io/network-unavailable-  # test its network first',
+      repair: 'Test the network of the Node, and remove the taint.',
     },
   },
-  repair:
-    'kubectl get pods -A -o wide --field-selector spec.nodeName={object.name}  # repair the CNI agent or the cloud routes',
+  repair: 'Repair the CNI agent of the Node, or its routes in the cloud.',
   causedBy: {
     'network/cni-agent-unavailable': 'same-node',
     'control-plane/cloud-controller-manager-missing': 'cluster-wide',
@@ -42,13 +41,26 @@ export default defineCheck({
       return report(
         'unavailable',
         { problem },
-        { hasHealthyPeer: () => !derive(workerNodes).includes(node) || list(Node).some(isUsable) },
+        {
+          hasHealthyPeer: () => !derive(workerNodes).includes(node) || list(Node).some(isUsable),
+          repair: () => ({ look: showPodsOn(node.metadata.name) }),
+        },
       );
     }
     const taint = node.spec?.taints?.find(taint => taint.key === key);
     if (!taint) return;
     // The node controller removes the taint a moment after the condition has changed.
     const times = [taint.timeAdded, node.metadata.creationTimestamp, found?.lastTransitionTime];
-    report('taintLeft', {}, { since: latest(times.flatMap(time => time ?? [])) });
+    report(
+      'taintLeft',
+      {},
+      {
+        since: latest(times.flatMap(time => time ?? [])),
+        repair: () => ({
+          fix: command`kubectl taint ${node} ${key}-`,
+          warning: 'Run this only if the network of the Node works.',
+        }),
+      },
+    );
   },
 });

@@ -1,5 +1,5 @@
 import { DaemonSet, Node } from 'kubefault/resources';
-import { defineCheck, groupBy, isVirtualNode, later, type Reader, toRef } from 'kubefault/sdk';
+import { command, defineCheck, groupBy, isVirtualNode, later, type Reader, type Repair, toRef } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -30,7 +30,7 @@ export default defineCheck({
     shared: {
       text: 'has the same podCIDR {range} as Node {other}, so two Pods can get the same IP address',
       repair:
-        'kubectl delete node {object.name}  # drain the Node first. Then restart its kubelet to get a new podCIDR',
+        'Drain and delete Node {object.name}, because podCIDR is immutable. Then restart its kubelet, so that the Node gets a new podCIDR.',
     },
   },
   causedBy: { 'control-plane/controller-manager-inactive': 'cluster-wide' },
@@ -42,15 +42,24 @@ export default defineCheck({
     const { creationTimestamp: since, name } = node.metadata;
     const ranges = rangesOf(node);
     if (ranges.length === 0)
-      return report('missing', { agent: agent.metadata.name }, { since, related: [toRef(agent)] });
+      return report('missing', { agent: agent.metadata.name }, { since, related: [toRef(agent)], repair });
     for (const range of ranges) {
       // The older Node keeps its range, so only the younger Nodes have a finding.
       const oldest = derive(nodesByRange).get(range)?.[0];
       if (!oldest || oldest.metadata.name === name) continue;
-      const at = { key: range, since: later(since, oldest.metadata.creationTimestamp), related: [toRef(oldest)] };
+      const at = {
+        key: range,
+        since: later(since, oldest.metadata.creationTimestamp),
+        related: [toRef(oldest)],
+        repair,
+      };
       report('shared', { range, other: oldest.metadata.name }, at);
     }
   },
+});
+
+const repair = (): Repair => ({
+  look: command`kubectl get nodes -o custom-columns=NAME:.metadata.name,RANGES:.spec.podCIDRs`,
 });
 
 /** The ranges of a Node: one for each address family. */

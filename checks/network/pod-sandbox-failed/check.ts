@@ -2,12 +2,15 @@ import { EventsOf } from 'kubefault/documents';
 import { Pod } from 'kubefault/resources';
 import {
   defineCheck,
+  describe,
   earliest,
   excerpt,
   isSetUp,
   plural,
+  type Repair,
   type StartFailure,
   sharesWaitOnNode,
+  showPodsOn,
   startFailures,
   toRef,
 } from 'kubefault/sdk';
@@ -16,6 +19,24 @@ import { problemOfSandbox } from './facts.ts';
 const reasons = ['FailedCreatePodSandBox', 'NetworkNotReady'];
 /** If a failed sandbox cannot be removed either, the kubelet repeats only this event. */
 const retry = 'SandboxChanged';
+
+/** Advice by the words of the problem. */
+const advices: readonly (readonly [pattern: RegExp, advice: string])[] = [
+  [/no IP address/, 'Free IP addresses on the Node, or enlarge the address pool of the CNI plugin.'],
+  [
+    /plugin is missing/,
+    'Install the plugin in /opt/cni/bin on the Node, or move the file that names the plugin out of /etc/cni/net.d.',
+  ],
+  [/too old or too new/, 'Set cniVersion in /etc/cni/net.d to a version that the plugins of the Node support.'],
+  [
+    /sandbox image/,
+    'Correct the sandbox image in the configuration of the container runtime, or make its registry reachable.',
+  ],
+  [
+    /Unauthorized/,
+    'Restart the CNI agent of the Node, so that the plugin gets a new token. Then check the RBAC rules of the agent.',
+  ],
+];
 
 export default defineCheck({
   version: 2,
@@ -35,7 +56,7 @@ export default defineCheck({
     noSandbox: 'cannot start, because its Pod sandbox cannot be created: {problem} ({attempts})',
     nodeFails: { text: 'cannot create the Pod sandboxes of several workloads: {problem}', severity: 'low' },
   },
-  repair: 'kubectl get pods -A -o wide --field-selector spec.nodeName={node}  # repair the CNI agent of Node {node}',
+  repair: 'Repair the CNI agent or the container runtime of Node {node}.',
   causedBy: {
     'network/pod-sandbox-failed': 'related',
     'network/cni-agent-unavailable': 'same-node',
@@ -63,12 +84,24 @@ export default defineCheck({
     // Each attempt has its own message, so the first attempt is the oldest event.
     const since = earliest([...failures, ...retries].flatMap(({ first }) => first ?? []));
     const data = { problem, attempts: plural(attempts, 'failure'), node };
-    if (problem.includes('memory')) return report('noSandbox', data, { since });
+    if (problem.includes('memory'))
+      return report('noSandbox', data, {
+        since,
+        fields: ['limits.memory'],
+        repair: () => ({
+          look: describe(pod),
+          advice: 'Raise the memory limits of the Pod. A value such as 128m means 0.128 bytes, not 128Mi.',
+        }),
+      });
     const on = { kind: 'Node', name: node };
     // An earlier OOM kill of a running container does not explain a network problem.
     const notCausedBy = ['workload/oom-killed'];
-    report('noSandbox', data, { since, notCausedBy, related: [on] });
-    if (sharesWaitOnNode(pod, { list })) report('nodeFails', data, { on, since });
+    const repair = (): Repair => ({
+      look: showPodsOn(node),
+      advice: advices.find(([pattern]) => pattern.test(problem))?.[1],
+    });
+    report('noSandbox', data, { since, notCausedBy, related: [on], repair });
+    if (sharesWaitOnNode(pod, { list })) report('nodeFails', data, { on, since, repair });
   },
 
   evidence: (pod, { read }) => [

@@ -1,6 +1,15 @@
 import { ProbeConnection, ProbePlaces } from 'kubefault/documents';
 import { EndpointSlice, NetworkPolicy, Pod, Service } from 'kubefault/resources';
-import { defineCheck, endpointsReplaced, joinSome, prefetch, relyingOn, testablePorts, toRef } from 'kubefault/sdk';
+import {
+  defineCheck,
+  endpointsReplaced,
+  joinSome,
+  prefetch,
+  relyingOn,
+  showDroppingRules,
+  testablePorts,
+  toRef,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -20,7 +29,8 @@ export default defineCheck({
       severity: 'critical',
     },
   },
-  repair: 'Restart kube-proxy on {nodes}: delete its Pod in kube-system. The new Pod rewrites all rules.',
+  repair:
+    'Remove firewall rules for {address} on {nodes}. If there are none, restart kube-proxy there: a new Pod rewrites all rules.',
   causedBy: {
     'kube-proxy/pod-not-running': 'related',
     'kube-proxy/healthz-failing': 'related',
@@ -64,6 +74,9 @@ export default defineCheck({
       { kind: 'Node', name: from },
       ...list(Pod, { namespace: 'kube-system', node: from, labels }).map(toRef),
     ]);
-    report(blamed.length === places.length ? 'nowhere' : 'unreachable', data, { related });
+    report(blamed.length === places.length ? 'nowhere' : 'unreachable', data, {
+      related,
+      repair: () => ({ look: showDroppingRules(first.from) }),
+    });
   },
 });

@@ -1,6 +1,16 @@
 import { ProbeConnection, ProbePlaces } from 'kubefault/documents';
 import { EndpointSlice, NetworkPolicy, Pod, Service } from 'kubefault/resources';
-import { defineCheck, endpointsReplaced, formatRef, joinSome, prefetch, relyingOn, testablePorts } from 'kubefault/sdk';
+import {
+  defineCheck,
+  endpointsReplaced,
+  formatRef,
+  joinSome,
+  prefetch,
+  relyingOn,
+  setTargetPort,
+  showDroppingRules,
+  testablePorts,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -28,7 +38,8 @@ export default defineCheck({
     refused: {
       text: 'routes to {endpoint} at {address}, where no process listens (connection refused)',
       severity: 'medium',
-      repair: 'kubectl edit {object}  # set targetPort of port {port} to the port on which the process listens',
+      repair:
+        'Set targetPort of port {port} to the port on which the process listens. The process must not listen only on 127.0.0.1.',
     },
   },
   causedBy: {
@@ -84,10 +95,12 @@ export default defineCheck({
       };
       const isRefused = failing.every(key => read(ProbeConnection, key) === 'refused');
       const isEverywhere = failing.length === places.length;
-      if (isEverywhere && isRefused) report('refused', data, at);
+      const index = service.spec?.ports?.findIndex(found => found.port === port) ?? 0;
+      const ofPort = { fields: ['spec.ports'], repair: () => ({ fix: setTargetPort(service, index) }) };
+      if (isEverywhere && isRefused) report('refused', data, { ...at, ...ofPort });
       else if (isEverywhere && policyApis.length > 0)
         report('maybePolicy', { ...data, apis: policyApis.join(' or ') }, at);
-      else report('unreachable', data, at);
+      else report('unreachable', data, { ...at, repair: () => ({ look: showDroppingRules(first.from) }) });
     }
   },
 });

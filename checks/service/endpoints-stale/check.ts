@@ -1,5 +1,5 @@
 import { EndpointSlice, Pod, Service } from 'kubefault/resources';
-import { defineCheck, joinSome, later, plural, slicesOf } from 'kubefault/sdk';
+import { defineCheck, describe, joinSome, later, plural, slicesOf } from 'kubefault/sdk';
 import { type Difference, isManaged, missingPods, staleEndpoints } from './facts.ts';
 
 export default defineCheck({
@@ -18,7 +18,7 @@ export default defineCheck({
     stale: 'routes traffic to stale endpoints: {endpoints}',
   },
   repair:
-    'kubectl logs -n kube-system -l component=kube-controller-manager --tail=-1 | grep -i endpoint  # shows why EndpointSlices are not updated',
+    'Find out why kube-controller-manager does not update the EndpointSlices. The events of the Service show refused updates.',
   causedBy: { 'control-plane/controller-manager-inactive': 'cluster-wide' },
 
   examine(service, { get, list, report, skip }) {
@@ -32,6 +32,7 @@ export default defineCheck({
     const atOf = (differences: readonly Difference[]) => ({
       since: later(...differences.map(({ since }) => since)),
       related: differences.map(({ pod }) => ({ kind: 'Pod', namespace: metadata.namespace, name: pod })),
+      repair: () => ({ look: describe(service) }),
     });
     const missing = missingPods(service, slices, { list });
     if (missing.length > 0) report('missing', { pods: formatSome(missing) }, atOf(missing));

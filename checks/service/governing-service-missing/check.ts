@@ -1,5 +1,16 @@
-import { Service, StatefulSet } from 'kubefault/resources';
-import { defineCheck, formatLabels, selectsTemplate, toRef } from 'kubefault/sdk';
+import { Pod, Service, StatefulSet } from 'kubefault/resources';
+import {
+  command,
+  defineCheck,
+  describe,
+  formatLabels,
+  inOrder,
+  isLive,
+  selectedPods,
+  selectsTemplate,
+  setSelector,
+  toRef,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -11,13 +22,13 @@ export default defineCheck({
   subject: StatefulSet,
   ignores: ['being-deleted'],
   reads: [Service],
+  enriches: [Pod],
   grace: '1m',
   since: { written: 'spec' },
   messages: {
     missing: {
       text: 'has serviceName {service}, but this Service does not exist, so {host} does not resolve',
-      repair:
-        'kubectl create service clusterip {service} --clusterip=None -n {object.namespace}  # then set its selector to {labels}',
+      repair: 'Create the headless Service {service} with the selector {labels}.',
     },
     notHeadless: {
       text: 'has serviceName {service}, but this Service is not headless, so {host} resolves only with CoreDNS',
@@ -27,7 +38,8 @@ export default defineCheck({
     },
     selectsOthers: {
       text: 'has serviceName {service}, but this Service does not select its Pods, so {host} does not resolve',
-      repair: 'kubectl set selector service/{service} {labels} -n {object.namespace}',
+      repair:
+        'Give Service {service} the selector {labels}. If other Pods need the Service, give the StatefulSet a Service of its own.',
     },
   },
 
@@ -43,11 +55,22 @@ export default defineCheck({
 
     const labels = template?.metadata?.labels ?? {};
     const data = { service: serviceName, host, labels: formatLabels(labels) };
-    const at = { related: [{ kind: 'Service', namespace, name: serviceName }] };
+    const ref = { kind: 'Service', namespace, name: serviceName };
+    const at = { related: [ref] };
+    const select = setSelector(ref, statefulSet.spec?.selector?.matchLabels ?? labels);
     const service = get(Service, { namespace, name: serviceName });
-    if (!service) return report('missing', data, at);
+    if (!service) {
+      const create = command`kubectl create service clusterip ${serviceName} --clusterip=None -n ${namespace ?? ''}`;
+      return report('missing', data, { ...at, repair: () => ({ fix: inOrder(create, select) }) });
+    }
     const { clusterIP, selector = {} } = service.spec ?? {};
-    if (!selectsTemplate(selector, { of: toRef(statefulSet), labels })) return report('selectsOthers', data, at);
+    if (!selectsTemplate(selector, { of: toRef(statefulSet), labels }))
+      return report('selectsOthers', data, {
+        ...at,
+        fields: ['spec.selector'],
+        // Another selector would take the traffic away from the Pods that the Service has now.
+        repair: reader => (selectedPods(service, reader).some(isLive) ? { look: describe(service) } : { fix: select }),
+      });
     if (clusterIP !== 'None') return report('notHeadless', data, at);
     if (Object.keys(selector).length === 0) skip('has a Service without a selector');
   },

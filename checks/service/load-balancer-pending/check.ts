@@ -1,6 +1,6 @@
 import { EventsOf } from 'kubefault/documents';
 import { Service } from 'kubefault/resources';
-import { defineCheck, excerpt, formatEvent, toRef } from 'kubefault/sdk';
+import { defineCheck, describe, excerpt, formatEvent, type Repair, toRef } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -30,10 +30,12 @@ export default defineCheck({
     },
   },
   repair:
-    'kubectl describe {object}  # if there is no event, no load balancer controller runs: install one, or use an Ingress',
+    'If the Service has no events, no load balancer controller runs. Install a controller, or use a NodePort or an Ingress.',
+  fields: ['spec.type', 'loadBalancerClass', 'loadBalancerIP'],
   causedBy: { 'control-plane/cloud-controller-manager-missing': 'cluster-wide' },
 
-  examine({ spec, status }, { options, report, skip }) {
+  examine(service, { options, report, skip }) {
+    const { spec, status } = service;
     if (spec?.type !== 'LoadBalancer') return skip('is not a LoadBalancer');
     if (options.unmanagedClasses.includes(spec.loadBalancerClass ?? '')) return skip('has an unmanaged class');
     if (spec.externalIPs?.length) return skip('sets externalIPs');
@@ -42,12 +44,13 @@ export default defineCheck({
     const refusal = status?.conditions?.find(
       found => found.status === (found.type?.endsWith('Error') ? 'True' : 'False'),
     );
-    if (!refusal) return report('pending', {});
+    const repair = (): Repair => ({ look: describe(service) });
+    if (!refusal) return report('pending', {}, { repair });
     const reason = excerpt(refusal.message || refusal.reason || 'no reason');
     report(
       'refused',
       { condition: `${refusal.type}=${refusal.status}`, reason },
-      { notCausedBy: ['control-plane/cloud-controller-manager-missing'] },
+      { repair, notCausedBy: ['control-plane/cloud-controller-manager-missing'] },
     );
   },
 

@@ -8,6 +8,7 @@ import {
   lastWritten,
   latest,
   ownerOf,
+  patch,
   type Reader,
   readyEndpoints,
   repellingTaints,
@@ -37,13 +38,14 @@ export default defineCheck({
   messages: {
     nodePort: {
       text: 'has externalTrafficPolicy Local and a ready Pod only on {serving}, so all other Nodes drop traffic to its NodePort',
-      repair: 'kubectl edit {object}  # set externalTrafficPolicy: Cluster, or run its Pods on more Nodes',
+      repair: 'Set externalTrafficPolicy to Cluster, or run the Pods on more Nodes.',
     },
     internal: {
       text: 'has internalTrafficPolicy Local and no ready Pod on {nodes}, so traffic from the Pods there is dropped',
-      repair: 'kubectl edit {object}  # set internalTrafficPolicy: Cluster, or run its Pods as a DaemonSet',
+      repair: 'Set internalTrafficPolicy to Cluster, or run the Pods as a DaemonSet.',
     },
   },
+  fields: ['externalTrafficPolicy', 'internalTrafficPolicy'],
 
   examine(service, { cannotTell, derive, list, options, report, skip }) {
     const { externalTrafficPolicy, internalTrafficPolicy, type } = service.spec ?? {};
@@ -63,13 +65,34 @@ export default defineCheck({
 
     const workers = derive(readyWorkers);
     if (isExternal && serving.size < Math.min(options.minNodes, workers.length))
-      report('nodePort', { serving: formatNodes([...serving]) }, { since });
+      report(
+        'nodePort',
+        { serving: formatNodes([...serving]) },
+        {
+          since,
+          repair: () => ({
+            fix: patch(service, { spec: { externalTrafficPolicy: 'Cluster' } }),
+            warning: 'The Pods no longer see the IP addresses of their clients.',
+          }),
+        },
+      );
 
     if (internalTrafficPolicy !== 'Local') return;
     // A DaemonSet serves the Nodes that it is meant for.
     if (selectedPods(service, { list }).some(pod => ownerOf(pod)?.kind === 'DaemonSet')) return;
     const lacking = workers.filter(node => !serving.has(node) && list(Pod, { node }).some(mayBeClient));
-    if (lacking.length > 0) report('internal', { nodes: formatNodes(lacking) }, { since });
+    if (lacking.length > 0)
+      report(
+        'internal',
+        { nodes: formatNodes(lacking) },
+        {
+          since,
+          repair: () => ({
+            fix: patch(service, { spec: { internalTrafficPolicy: 'Cluster' } }),
+            warning: 'Clients then also reach Pods on other Nodes.',
+          }),
+        },
+      );
   },
 });
 

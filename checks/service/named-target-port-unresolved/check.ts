@@ -8,7 +8,9 @@ import {
   plural,
   selectedPods,
   toRef,
+  workloadsOf,
 } from 'kubefault/sdk';
+import { repairOf } from './repair.ts';
 
 /** The evidence lists at most this many Pods. */
 const maxPods = 5;
@@ -39,9 +41,9 @@ export default defineCheck({
     onlySidecar:
       'port {port} has targetPort {name}, a {protocol} port of a sidecar, but Kubernetes {version} does not resolve named ports of sidecars',
   },
-  // A number works even if a Pod does not declare the port.
-  repair:
-    'kubectl patch {object} --type=json -p \'[{"op":"replace","path":"/spec/ports/{index}/targetPort","value":{target}}]\'',
+
+  repair: 'Declare a port named {name} in the Pods, or set targetPort to the port on which all Pods listen.',
+  fields: ['spec.ports', 'container.ports'],
 
   examine(service, { cannotTell, get, list, report, skip }) {
     const { type, ports = [], selector = {} } = service.spec ?? {};
@@ -52,15 +54,21 @@ export default defineCheck({
     if (pods.length === 0) return skip('selects no live Pod');
     for (const [i, { port: number, protocol = 'TCP', targetPort: name }] of ports.entries()) {
       if (typeof name !== 'string') continue;
-      const at = { key: `${number}/${protocol}`, path: ['spec', 'ports', i, 'targetPort'] };
+
       const lacking = pods.filter(pod => !declares(declaredPorts(pod), name, protocol));
+      const at = {
+        key: `${number}/${protocol}`,
+        path: ['spec', 'ports', i, 'targetPort'],
+        related: workloadsOf(lacking),
+        repair: () => repairOf(service, i, pods),
+      };
       const inSidecar = pods.some(pod => !declares(portsOfContainers(pod), name, protocol));
       if (lacking.length === 0 && inSidecar) {
         const version = get(Cluster, { name: 'cluster' })?.version ?? '';
         const minor = minorVersion(version);
         if (minor === undefined) cannotTell('a sidecar declares the port, and the version of the cluster is not known');
         else if (minor < firstWithSidecars) {
-          const data = { port: at.key, protocol, name, version, index: i, target: numberOf(name, protocol, pods) };
+          const data = { port: at.key, protocol, name, version };
           report('onlySidecar', data, at);
         }
       }
@@ -69,8 +77,8 @@ export default defineCheck({
         .flatMap(declaredPorts)
         .map(({ name = '(unnamed)', containerPort, protocol = 'TCP' }) => `${name} ${containerPort}/${protocol}`);
       const declared = [...new Set(offered)].toSorted().join(', ') || 'no port';
-      const target = numberOf(name, protocol, pods);
-      const data = { port: at.key, protocol, name, declared, index: i, target };
+
+      const data = { port: at.key, protocol, name, declared };
       if (lacking.length === pods.length) report('unresolved', data, at);
       else report('partly', { ...data, lacking: lacking.length, pods: plural(pods.length, 'Pod') }, at);
     }
@@ -87,14 +95,6 @@ export default defineCheck({
 
 const declares = (ports: ReturnType<typeof declaredPorts>, wanted: unknown, protocol = 'TCP'): boolean =>
   ports.some(({ name, protocol: own = 'TCP' }) => name === wanted && own === protocol);
-
-/** The number of the port with this name. If no Pod declares the name, the only port that the Pods declare. */
-function numberOf(name: string, protocol: string, pods: readonly Pod[]): number | string {
-  const ports = pods.flatMap(declaredPorts).filter(port => (port.protocol ?? 'TCP') === protocol);
-  const named = ports.filter(port => port.name === name);
-  const [number = 'PORT', ...others] = new Set((named.length > 0 ? named : ports).map(port => port.containerPort));
-  return others.length > 0 ? 'PORT' : number;
-}
 
 /** The ports that the containers of a Pod declare. Ports of sidecars are left out. */
 const portsOfContainers = ({ spec }: Pod): ReturnType<typeof declaredPorts> =>

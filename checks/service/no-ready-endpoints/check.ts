@@ -1,7 +1,9 @@
 import { EndpointSlice, Pod, Service } from 'kubefault/resources';
 import {
+  command,
   containerStatuses,
   defineCheck,
+  describe,
   formatReadiness,
   formatRef,
   isLive,
@@ -11,6 +13,7 @@ import {
   podsNotRunning,
   podTemplates,
   type Ref,
+  type Repair,
   readyEndpoints,
   selectedPods,
   selectsTemplate,
@@ -49,10 +52,10 @@ export default defineCheck({
     noneReady: 'has {endpoints}, and none is ready',
     scaledToZero: {
       text: 'has no endpoints: {workload} has 0 desired Pods, but {user} needs the Service',
-      repair: 'kubectl scale {suspect} -n {object.namespace} --replicas=1',
+      repair: 'Let {workload} run Pods again.',
     },
   },
-  repair: 'kubectl describe {suspect} -n {object.namespace}  # find out why no Pod is Ready',
+  repair: 'Find out why no Pod of the Service is Ready. A Service without a selector needs an EndpointSlice.',
   causedBy: {
     'node/pods-stranded-on-lost-node': 'selector',
     'control-plane/namespace-stuck-terminating': 'same-namespace',
@@ -93,8 +96,12 @@ export default defineCheck({
         const users = usersOf(service, { get, list });
         const [user] = users;
         if (!user) return skip('its workloads have 0 desired Pods');
-        const data = { workload: formatRef(idle.of), user: formatRef(user), suspect: nameForKubectl(idle.of) };
-        return report('scaledToZero', data, { since: emptySince(service, slices, pods), related: users.slice(0, 10) });
+        const data = { workload: formatRef(idle.of), user: formatRef(user) };
+        return report('scaledToZero', data, {
+          since: emptySince(service, slices, pods),
+          related: users.slice(0, 10),
+          repair: () => scaleUp(idle.of),
+        });
       }
       const vacancy = mine.length > 0 ? undefined : vacancyOf(service, { derive, list });
       if (vacancy && !vacancy.missing) return skip(vacancy.reason);
@@ -109,16 +116,25 @@ export default defineCheck({
     ];
     // A crash-looping Pod is Ready between crashes, so `since` is only the latest crash.
     const recurs = live.some(pod => containerStatuses(pod).some(({ restartCount = 0 }) => restartCount > 0));
-    const at = { since: emptySince(service, slices, pods), recurs, related: related ?? [], notCausedBy };
+    const at = {
+      since: emptySince(service, slices, pods),
+      recurs,
+      related: related ?? [],
+      notCausedBy,
+      repair: () => ({ look: describe(suspect) }),
+    };
     const endpoints = slices.flatMap(slice => slice.endpoints ?? []).length;
-    const data = { suspect: nameForKubectl(suspect) };
+
     if (role) report('noLeader', { role }, at);
-    else if (endpoints === 0) report('noEndpoint', data, at);
-    else report('noneReady', { ...data, endpoints: plural(endpoints, 'endpoint') }, at);
+    else if (endpoints === 0) report('noEndpoint', {}, at);
+    else report('noneReady', { endpoints: plural(endpoints, 'endpoint') }, at);
   },
 
   evidence: (service, { list }) => selectedPods(service, { list }).map(formatReadiness),
 });
 
-/** The name of an object in a command: `deployment/cart`. */
-const nameForKubectl = ({ kind, name }: Ref): string => `${kind.toLowerCase()}/${name}`;
+/** DaemonSets and Jobs have no replicas. */
+const scaleUp = (workload: Ref): Repair =>
+  ['DaemonSet', 'Job'].includes(workload.kind)
+    ? { look: describe(workload) }
+    : { fix: command`kubectl scale ${workload} --replicas=1` };

@@ -7,6 +7,7 @@ import {
   prefetch,
   relyingOn,
   servingEndpoints,
+  showDroppingRules,
   slicesOf,
   testablePorts,
 } from 'kubefault/sdk';
@@ -85,7 +86,10 @@ export default defineCheck({
       result: read(ProbeConnection, first.toNode),
       address: `${clusterIP}:${port.port}`,
     };
-    const at = { related: blamed.map(({ node }) => ({ kind: 'Node', name: node })) };
+    const at = {
+      related: blamed.map(({ node }) => ({ kind: 'Node', name: node })),
+      repair: () => ({ look: showDroppingRules(first.node) }),
+    };
     if (blamed.length === tests.length && policyApis.length > 0)
       report('maybePolicy', { ...data, apis: policyApis.join(' or ') }, at);
     else report('unreachable', data, at);

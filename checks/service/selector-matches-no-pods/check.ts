@@ -10,7 +10,8 @@ import {
   selectsTemplate,
   vacancyOf,
 } from 'kubefault/sdk';
-import { jobBesideServer, labelsFor, otherProgramOf } from './facts.ts';
+import { jobBesideServer, otherProgramOf, relabellingOf } from './facts.ts';
+import { restoreLabels, selectIntended, selectOnly, withoutJob } from './repair.ts';
 
 export default defineCheck({
   version: 4,
@@ -27,12 +28,13 @@ export default defineCheck({
   messages: {
     noMatch: {
       text: 'selector {selector} matches no workload and no Pod; its namespace has {pods}',
-      repair: 'kubectl set selector {object} {meant}  # the labels of the intended Pods',
+      repair:
+        'Set the selector to the labels of the intended Pods. If their workload is gone, apply the workload again, or delete the Service.',
     },
     otherProgram: {
       text: 'selector {selector} matches the Pods of {found}, but not the Pods of {meant}, which no Service selects',
       confidence: 'suspected',
-      repair: 'kubectl set selector {object} {labels}  # the labels of the intended Pods',
+      repair: 'Set the selector to the labels of the Pods of {meant}.',
     },
     jobToo: {
       text: 'selector {selector} also matches the Pods of {job}, which serve none of its ports',
@@ -40,6 +42,7 @@ export default defineCheck({
       repair: 'Give the Pods of {job} other labels, or add a label to the selector that only the right Pods have.',
     },
   },
+  fields: ['spec.selector'],
   causedBy: {
     'control-plane/namespace-stuck-terminating': 'same-namespace',
     'dns/service-misdefined': 'same-object',
@@ -57,11 +60,22 @@ export default defineCheck({
     if (other) {
       const { found, meant } = other;
       const data = { selector: formatLabels(selector), found: formatRef(found.of), meant: formatRef(meant.of) };
-      return report('otherProgram', { ...data, labels: labelsFor(selector, meant) }, { path, related: [meant.of] });
+      return report('otherProgram', data, {
+        path,
+        related: [meant.of],
+        repair: () => ({
+          fix: selectOnly(service, meant, templates),
+          warning: `The Pods of ${data.found} get no more traffic.`,
+        }),
+      });
     }
     const job = jobBesideServer(service, templates);
     if (job)
-      return report('jobToo', { selector: formatLabels(selector), job: formatRef(job) }, { path, related: [job] });
+      return report(
+        'jobToo',
+        { selector: formatLabels(selector), job: formatRef(job) },
+        { path, related: [job], repair: () => withoutJob(service, templates) },
+      );
     if (list(Pod, { namespace, labels }).some(pod => !isFinished(pod))) return;
     if (templates.some(template => selectsTemplate(selector, template))) return;
     const slices = list(EndpointSlice, { namespace, labels: { matchLabels: { 'kubernetes.io/service-name': name } } });
@@ -69,11 +83,20 @@ export default defineCheck({
     const vacancy = vacancyOf(service, { derive, list });
     if (vacancy) return skip(vacancy.reason);
     const pods = plural(list(Pod, { namespace }).length, 'Pod');
-    const namesake = templates.find(
-      ({ of, labels }) => of.name === name && Object.keys(selector).every(key => key in labels),
-    );
-    const data = { selector: formatLabels(selector), pods, meant: labelsFor(selector, namesake) };
-    report('noMatch', data, { path });
+    const data = { selector: formatLabels(selector), pods };
+    const relabelling = relabellingOf(service, templates, { list });
+    if (!relabelling)
+      return report('noMatch', data, { path, repair: reader => selectIntended(service, templates, reader) });
+    const { template, since } = relabelling;
+    // The Service had Pods, so it does not wait for the first apply of its workload.
+    report('noMatch', data, {
+      path,
+      since,
+      grace: 0,
+      related: [template.of],
+      fields: Object.keys(selector).map(key => `metadata.labels.${key}`),
+      repair: () => restoreLabels(service, template, templates),
+    });
   },
 
   evidence(service, { derive }) {

@@ -1,11 +1,5 @@
-import type { Service } from 'kubefault/resources';
-import { type Labels, type PodTemplate, type Ref, selectsTemplate } from 'kubefault/sdk';
-
-/** The selector with the labels of the intended Pods: `app=cart,tier=VALUE`. */
-export const labelsFor = (selector: Labels, meant: Pick<PodTemplate, 'labels'> | undefined): string =>
-  Object.keys(selector)
-    .map(key => `${key}=${meant?.labels[key] ?? 'VALUE'}`)
-    .join(',');
+import { ReplicaSet, type Service } from 'kubefault/resources';
+import { lastWritten, latest, type PodTemplate, type Reader, type Ref, selectsTemplate } from 'kubefault/sdk';
 
 /**
  * Finds out whether a Service targets the wrong workload. Undefined: it does not seem so. All three signs must hold:
@@ -29,7 +23,7 @@ export function otherProgramOf(
   return isSelected ? undefined : { found, meant };
 }
 
-const areRelated = (one: string, other: string): boolean => one.includes(other) || other.includes(one);
+export const areRelated = (one: string, other: string): boolean => one.includes(other) || other.includes(one);
 
 /**
  * A running Job whose Pods a Service selects beside those of its server. Such a Pod is Ready and gets traffic. A named
@@ -41,4 +35,24 @@ export function jobBesideServer({ spec }: Service, templates: readonly PodTempla
   const hasNumber = spec?.ports?.some(({ targetPort }) => typeof targetPort !== 'string') === true;
   const job = selected.find(({ of }) => of.kind === 'Job');
   return hasServer && hasNumber && spec?.clusterIP !== 'None' ? job?.of : undefined;
+}
+
+/** The Deployment whose earlier revision the Service selects, if its latest revision is younger than the selector. */
+export function relabellingOf(
+  { metadata, spec }: Service,
+  templates: readonly PodTemplate[],
+  { list }: Pick<Reader<typeof ReplicaSet>, 'list'>,
+): { readonly template: PodTemplate; readonly since: string } | undefined {
+  for (const template of templates.filter(({ of }) => of.kind === 'Deployment')) {
+    const revisions = list(ReplicaSet, { namespace: metadata.namespace, owner: template.of });
+    const wasSelected = revisions.some(revision =>
+      selectsTemplate(spec?.selector ?? {}, {
+        of: template.of,
+        labels: revision.spec?.template?.metadata?.labels ?? {},
+      }),
+    );
+    const since = latest(revisions.flatMap(revision => revision.metadata.creationTimestamp ?? [])) ?? '';
+    if (wasSelected && Date.parse(since) > Date.parse(lastWritten(metadata, 'spec') ?? '')) return { template, since };
+  }
+  return undefined;
 }

@@ -1,6 +1,6 @@
 import { EventsOf } from 'kubefault/documents';
 import { VolumeAttachment } from 'kubefault/resources';
-import { defineCheck, excerpt, formatEvent, toRef } from 'kubefault/sdk';
+import { defineCheck, describe, excerpt, formatEvent, type Repair, toRef } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -20,24 +20,26 @@ export default defineCheck({
       severity: 'medium',
     },
   },
-  repair: 'kubectl describe volumeattachment {object.name}  # repair the error of CSI driver {driver}',
+  repair: 'Repair the error of CSI driver {driver}. If the driver reports no error, start its controller.',
   causedBy: { 'storage/csi-driver-not-registered': 'same-node', 'node/heartbeat-lost': 'same-node' },
 
-  examine({ metadata, spec, status }, { report }) {
+  examine(attachment, { report }) {
+    const { metadata, spec, status } = attachment;
     const { attacher: driver = '(unnamed)', nodeName: node = '(unnamed)', source } = spec ?? {};
     const volume = source?.persistentVolumeName ?? '(inline)';
     const related = volume === '(inline)' ? [] : [{ kind: 'PersistentVolume', name: volume }];
     const problemOf = (error: { readonly message?: string | undefined } | undefined): string =>
       excerpt(error?.message ?? '') || `CSI driver ${driver} reports no error`;
 
+    const repair = (): Repair => ({ look: describe(attachment) });
     const { creationTimestamp, deletionTimestamp } = metadata;
     if (deletionTimestamp) {
       const data = { volume, node, driver, problem: problemOf(status?.detachError) };
-      return report('notDetached', data, { since: deletionTimestamp, related });
+      return report('notDetached', data, { since: deletionTimestamp, related, repair });
     }
     if (status?.attached) return;
     const data = { volume, node, driver, problem: problemOf(status?.attachError) };
-    report('notAttached', data, { since: creationTimestamp, related });
+    report('notAttached', data, { since: creationTimestamp, related, repair });
   },
 
   evidence: (attachment, { read }) => read(EventsOf, toRef(attachment)).slice(-3).map(formatEvent),

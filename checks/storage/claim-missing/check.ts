@@ -1,5 +1,6 @@
 import { PersistentVolumeClaim, Pod } from 'kubefault/resources';
 import { claimsOf, defineCheck, joinSome } from 'kubefault/sdk';
+import { repairOf } from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -16,7 +17,8 @@ export default defineCheck({
     missing:
       'needs PersistentVolumeClaim {claim} for volume {volume}, but it was not found. The namespace has {claims}',
   },
-  repair: 'kubectl edit {object}  # correct claimName, or create PersistentVolumeClaim {claim}',
+  repair: 'Correct claimName of volume {volume}, or restore PersistentVolumeClaim {claim} with its data.',
+  fields: ['claimName'],
 
   examine(pod, { get, list, report, skip }) {
     const { creationTimestamp: since, namespace } = pod.metadata;
@@ -26,7 +28,11 @@ export default defineCheck({
       if (get(PersistentVolumeClaim, { namespace, name: claim })) continue;
       const names = list(PersistentVolumeClaim, { namespace }).map(({ metadata }) => metadata.name);
       const claims = names.length > 0 ? joinSome(names, 5) : 'none';
-      report('missing', { claim, claims, volume }, { key: claim, since });
+      report(
+        'missing',
+        { claim, claims, volume },
+        { key: claim, since, repair: reader => repairOf(pod, { claim, volume }, reader) },
+      );
     }
   },
 });

@@ -8,7 +8,16 @@ import {
   Pod,
   StorageClass,
 } from 'kubefault/resources';
-import { defineCheck, isVirtualNode, migratedDriver, plural, podsNotRunning, toRef } from 'kubefault/sdk';
+import {
+  command,
+  defineCheck,
+  isVirtualNode,
+  migratedDriver,
+  plural,
+  podsNotRunning,
+  showPodsOn,
+  toRef,
+} from 'kubefault/sdk';
 import { driversNeeded, hasProvisioner, missingSince, pluginOf, waitedSince, waitingClaims } from './facts.ts';
 
 export default defineCheck({
@@ -27,7 +36,7 @@ export default defineCheck({
     notRegistered: {
       text: 'has no registered CSI driver {driver}, which is needed by {pods}: {names}',
       repair:
-        'kubectl get pods -A -o wide --field-selector spec.nodeName={object.name}  # start or repair the Pod of {driver}',
+        'Start or repair the node plugin of {driver} on the Node. If the cluster lacks the driver, install the driver.',
     },
     noProvisioner: {
       text: 'has {claims} in Pending, but no CSIDriver or Pod matches its provisioner {provisioner}',
@@ -53,6 +62,7 @@ export default defineCheck({
         const data = { driver, pods: plural(pods.length, 'Pod'), names: names.join(', ') };
         report('notRegistered', data, {
           key: driver,
+          repair: () => ({ look: showPodsOn(name) }),
           since: missingSince(subject, csiNode, pods),
           related: reader => pluginOf(driver, name, reader),
         });
@@ -68,7 +78,11 @@ export default defineCheck({
     const since = claims.flatMap(claim => waitedSince(claim, subject, { derive }) ?? []).toSorted()[0];
     const needed = migratedDriver(provisioner) ?? provisioner;
     const data = { claims: plural(claims.length, 'PersistentVolumeClaim'), provisioner, needed };
-    report('noProvisioner', data, { since, related: claims.slice(0, 20).map(toRef) });
+    report('noProvisioner', data, {
+      since,
+      related: claims.slice(0, 20).map(toRef),
+      repair: () => ({ look: command`kubectl get csidrivers,storageclasses` }),
+    });
   },
 
   evidence(subject, { get }) {

@@ -1,5 +1,15 @@
 import { PersistentVolumeClaim, Pod, StorageClass } from 'kubefault/resources';
-import { claimUsers, defineCheck, isBeingDeleted, type Reader, storageClassOf, toRef } from 'kubefault/sdk';
+import {
+  claimUsers,
+  command,
+  defineCheck,
+  input,
+  isBeingDeleted,
+  type Reader,
+  type Repair,
+  storageClassOf,
+  toRef,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -17,19 +27,16 @@ export default defineCheck({
     noDefault: {
       text: 'has no storageClassName, and there is no default StorageClass',
       severity: 'high',
-      repair:
-        'kubectl annotate storageclass NAME storageclass.kubernetes.io/is-default-class=true  # the claim then gets this class',
+      repair: 'Mark a StorageClass as the default. The claim then gets this class.',
     },
     noDefaultUnused: {
       text: 'has no storageClassName, and there is no default StorageClass. No Pod uses it yet',
-      repair:
-        'kubectl annotate storageclass NAME storageclass.kubernetes.io/is-default-class=true  # the claim then gets this class',
+      repair: 'Mark a StorageClass as the default. The claim then gets this class.',
     },
     overruled: {
       text: 'is marked as default, but PersistentVolumeClaims get {winner}, which is also a default StorageClass',
       severity: 'low',
-      repair:
-        'kubectl annotate storageclass {object.name} storageclass.kubernetes.io/is-default-class=false --overwrite  # or unmark {winner} instead',
+      repair: 'Leave the annotation is-default-class on only one StorageClass.',
     },
   },
 
@@ -39,7 +46,11 @@ export default defineCheck({
       if (!isDefault(subject)) return skip('is not the default');
       if (!winner || winner.metadata.name === subject.metadata.name) return;
       const { name, creationTimestamp: since } = winner.metadata;
-      return report('overruled', { winner: name }, { since, related: [toRef(winner)] });
+      return report(
+        'overruled',
+        { winner: name },
+        { since, related: [toRef(winner)], repair: () => unmark(subject, name) },
+      );
     }
     const { phase = 'Pending' } = subject.status ?? {};
     if (phase !== 'Pending') return skip(`is ${phase}`);
@@ -51,16 +62,34 @@ export default defineCheck({
       {},
       {
         since: subject.metadata.creationTimestamp,
+        repair: ({ list }) => markOnly(list(StorageClass)),
         instead: () => (derive(claimUsers).of(subject).length > 0 ? undefined : ['noDefaultUnused', {}]),
       },
     );
   },
 });
 
-const isDefault = ({ metadata: { annotations = {} } }: StorageClass): boolean =>
-  ['storageclass.kubernetes.io/is-default-class', 'storageclass.beta.kubernetes.io/is-default-class'].some(
-    key => annotations[key] === 'true',
-  );
+const mark = 'storageclass.kubernetes.io/is-default-class';
+
+const marksOf = ({ metadata: { annotations = {} } }: StorageClass): readonly string[] =>
+  [mark, 'storageclass.beta.kubernetes.io/is-default-class'].filter(key => annotations[key] === 'true');
+
+const isDefault = (storageClass: StorageClass): boolean => marksOf(storageClass).length > 0;
+
+/** Claims get the same class as before. */
+const unmark = (overruled: StorageClass, winner: string): Repair => ({
+  fix: command`kubectl annotate ${overruled} ${marksOf(overruled).map(key => `${key}=false`)} --overwrite`,
+  advice: `If ${winner} should not be the default, unmark ${winner} instead.`,
+});
+
+/** If there are several classes, a person has to choose. */
+const markOnly = ([first, another]: readonly StorageClass[]): Repair =>
+  first
+    ? {
+        fix: command`kubectl annotate storageclass ${another ? input('NAME') : first.metadata.name} ${mark}=true --overwrite`,
+        warning: 'All claims without a storageClassName get this class.',
+      }
+    : { advice: 'Install a provisioner, and mark its StorageClass as the default.' };
 
 /**
  * A fact for `derive`: the default classes. Claims without a class get the first: the newest, or the first by name.

@@ -1,7 +1,8 @@
 import { EventsOf } from 'kubefault/documents';
 import { PersistentVolumeClaim, Pod, VolumeAttachment } from 'kubefault/resources';
-import { defineCheck, formatEvent, isSetUp, plural, sharesWaitOnNode, toRef } from 'kubefault/sdk';
+import { defineCheck, formatEvent, isSetUp, plural, sharesWaitOnNode, showPodsOn, toRef } from 'kubefault/sdk';
 import { causeOfWait, excludedBy, failedMounts, problemOfMount, storageBehind } from './facts.ts';
+import { repairOf, volumeFields } from './repair.ts';
 
 export default defineCheck({
   version: 3,
@@ -22,12 +23,12 @@ export default defineCheck({
   messages: {
     notMounted: {
       text: 'cannot start: FailedMount for {volumes}: {problem} ({attempts})',
-      repair: 'kubectl describe pod {pod} -n {object.namespace}  # its last events show what to create or repair',
+      repair: 'Create or repair what the last events of the Pod name.',
     },
     pluginFails: {
       text: 'cannot mount the volumes of several workloads (FailedMount): {problem}',
       severity: 'low',
-      repair: 'kubectl get pods -A -o wide --field-selector spec.nodeName={object.name}  # repair the CSI node plugin',
+      repair: 'Repair the CSI node plugin on the Node.',
     },
   },
   causedBy: {
@@ -54,19 +55,21 @@ export default defineCheck({
       volumes: volumes.length > 0 ? `volume ${volumes.slice(0, 5).join(', ')}` : 'one of its volumes',
       problem: problemOfMount(message),
       attempts: plural(attempts, 'failure'),
-      pod: pod.metadata.name,
     };
     const on = { kind: 'Node', name: pod.spec.nodeName };
     const isOfNode = data.problem.includes('CSI');
     const at = { since, notCausedBy: excludedBy(message) };
     report('notMounted', data, {
       ...at,
+      fields: isOfNode ? [] : volumeFields(message),
+      repair: () => repairOf(pod, data.problem),
       *related(reader) {
         if (isOfNode) yield on;
         yield* storageBehind(pod, volumes, reader);
       },
     });
-    if (isOfNode && sharesWaitOnNode(pod, { list })) report('pluginFails', data, { ...at, on });
+    if (isOfNode && sharesWaitOnNode(pod, { list }))
+      report('pluginFails', data, { ...at, on, repair: () => ({ look: showPodsOn(on.name) }) });
   },
 
   evidence: (pod, { read }) => [

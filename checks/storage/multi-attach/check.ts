@@ -1,5 +1,6 @@
 import { Node, PersistentVolume, PersistentVolumeClaim, Pod, VolumeAttachment } from 'kubefault/resources';
 import { claimsOf, condition, defineCheck, isLive, isSetUp, toRef } from 'kubefault/sdk';
+import { repairOf } from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -17,12 +18,12 @@ export default defineCheck({
     attached: {
       text: 'has a Multi-Attach error: volume {volume} is still attached to Node {holder}',
       repair:
-        'kubectl taint node {holder} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute  # only if the machine is off',
+        'Find out why the volume is not detached from Node {holder}. Never force a detach while the machine runs.',
     },
     inUse: {
       text: 'has a Multi-Attach error: volume {volume} is used by Pod {user} on Node {holder}',
       repair:
-        'kubectl delete pod {user} -n {object.namespace}  # a Deployment with such a volume needs the strategy Recreate',
+        'Stop Pod {user}, or run both Pods on one Node. Pods on several Nodes need a volume each, or ReadWriteMany.',
     },
   },
   causedBy: {
@@ -54,6 +55,7 @@ export default defineCheck({
         { volume, holder },
         {
           key: volume,
+          repair: reader => repairOf(pod, users().find(isLive), elsewhere, reader),
           since: (condition(pod, 'PodScheduled') ?? { lastTransitionTime: pod.metadata.creationTimestamp })
             .lastTransitionTime,
           related: () => [{ kind: 'Node', name: holder }, toRef(elsewhere), ...users().map(toRef)],

@@ -1,6 +1,7 @@
 import { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from 'kubefault/resources';
 import { claimUsers, defineCheck, storageClassOf, toRef } from 'kubefault/sdk';
 import { isReservedFor, mismatch, requestOf } from './facts.ts';
+import { repairOf } from './repair.ts';
 
 /** The provisioner of a class whose volumes an administrator creates. */
 const noProvisioner = 'kubernetes.io/no-provisioner';
@@ -23,7 +24,7 @@ export default defineCheck({
       severity: 'medium',
     },
   },
-  repair: 'kubectl get pv  # create a PersistentVolume with {wishes}, or recreate the claim with other values',
+  repair: 'Create a PersistentVolume with {wishes}. Or create the claim again with other values.',
   causedBy: { 'storage/pv-not-reclaimed': 'related' },
 
   examine(claim, { derive, get, list, report, skip }) {
@@ -60,6 +61,7 @@ export default defineCheck({
     report('noVolume', data, {
       since: claim.metadata.creationTimestamp,
       related: volumes.slice(0, 20).map(toRef),
+      repair: reader => repairOf(claim, volumes, reader),
       instead: () => (derive(claimUsers).of(claim).length > 0 ? undefined : ['noVolumeUnused', data]),
     });
   },

@@ -4,9 +4,12 @@ import {
   awaitsVolume,
   claimUsers,
   defineCheck,
+  describe,
   earliest,
   eventTimes,
   excerpt,
+  patch,
+  type Repair,
   storageClassOf,
   toRef,
 } from 'kubefault/sdk';
@@ -40,11 +43,11 @@ export default defineCheck({
     },
     unanswered: {
       text: 'is Pending since {since} (ExternalProvisioning), and provisioner {provisioner} reports nothing',
-      repair: 'kubectl get pods -A  # start or repair the Pods of provisioner {provisioner}',
+      repair: 'Start or repair the Pods of provisioner {provisioner}.',
     },
   },
   repair:
-    'kubectl describe storageclass {storageClass}  # correct the reported error, or read the log of the provisioner',
+    'Correct the reported error in the claim, in StorageClass {storageClass} or in the storage system. The log of the provisioner has details.',
   causedBy: { 'storage/csi-driver-not-registered': 'reference' },
 
   examine(claim, { cannotTell, derive, get, older, options, read, report, skip }) {
@@ -76,6 +79,7 @@ export default defineCheck({
       return report('refused', data, {
         since: earliest(refusals.flatMap(({ first, last }) => first ?? last ?? [])),
         related,
+        repair: () => repairOf(claim, storageClass, refusal.message),
         instead: () => (derive(claimUsers).of(claim).length > 0 ? undefined : ['refusedUnused', data]),
       });
     }
@@ -85,7 +89,8 @@ export default defineCheck({
     if (!wait) return;
     const since = wait.first;
     if (since === undefined) return cannotTell('its ExternalProvisioning event has no time');
-    if (older(since, options.patience)) report('unanswered', { provisioner, since }, { since, related });
+    if (older(since, options.patience))
+      report('unanswered', { provisioner, since }, { since, related, repair: () => ({ look: describe(claim) }) });
   },
 
   evidence: (claim, { read }) =>
@@ -93,3 +98,8 @@ export default defineCheck({
       .slice(-3)
       .map(event => `${eventTimes(event).last} ${event.reason}: ${excerpt(event.message ?? '', 300)}`),
 });
+
+const repairOf = (claim: PersistentVolumeClaim, storageClass: StorageClass, refusal: string): Repair =>
+  refusal.startsWith('Mount options are not supported')
+    ? { fix: patch(storageClass, { mountOptions: null }), warning: 'New volumes of the class get no mount options.' }
+    : { look: describe(claim) };

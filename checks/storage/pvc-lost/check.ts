@@ -1,5 +1,5 @@
 import { PersistentVolume, PersistentVolumeClaim, Pod } from 'kubefault/resources';
-import { claimUsers, defineCheck, ifSeen, lastWritten, toRef } from 'kubefault/sdk';
+import { claimUsers, command, defineCheck, ifSeen, lastWritten, rebindVolume, toRef } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -31,6 +31,10 @@ export default defineCheck({
     const data = { volume: name || 'NAME', why: why ?? `its phase is Lost, although ${name} exists` };
     report('lost', data, {
       since: lastWritten(claim.metadata, 'status'),
+      repair: () =>
+        rebindVolume(claim, [get(PersistentVolume, { name: name ?? '' }) ?? []].flat()) ?? {
+          look: command`kubectl get pv`,
+        },
       related: ({ derive }) => derive(claimUsers).of(claim).slice(0, 20).map(toRef),
     });
   },

@@ -1,6 +1,6 @@
 import { EventsOf } from 'kubefault/documents';
 import { PersistentVolumeClaim, Pod, StorageClass } from 'kubefault/resources';
-import { claimUsers, defineCheck, formatEvent, ifSeen, storageClassOf, toRef } from 'kubefault/sdk';
+import { claimUsers, defineCheck, describe, formatEvent, ifSeen, storageClassOf, toRef } from 'kubefault/sdk';
 import { waitOf } from './facts.ts';
 
 /** Stands for a StorageClass that cannot be read. No volumeBindingMode lets a claim wait longer. */
@@ -22,7 +22,7 @@ export default defineCheck({
     pending: 'is Pending, and {pods} for it: {why}',
     pendingUnused: { text: 'is Pending, and no Pod uses it yet: {why}', severity: 'medium' },
   },
-  repair: 'kubectl describe pvc {claim} -n {object.namespace}  # its last events show why it has no volume',
+  repair: 'Repair what the last events of the claim report.',
   causedBy: {
     'storage/storage-class-missing': 'same-object',
     'storage/default-storage-class-ambiguous': 'same-object',
@@ -44,10 +44,10 @@ export default defineCheck({
     if (!wait) return;
     const { why, since } = wait;
     const related = [...pods.slice(0, 20).map(toRef), ...(name ? [{ kind: 'StorageClass', name }] : [])];
-    const data = { why, claim: claim.metadata.name };
+    const at = { since, related, repair: () => ({ look: describe(claim) }) };
     const waiting = pods.length === 1 ? '1 Pod waits' : `${pods.length} Pods wait`;
-    if (pods.length === 0) report('pendingUnused', data, { since, related });
-    else report('pending', { ...data, pods: waiting }, { since, related });
+    if (pods.length === 0) report('pendingUnused', { why }, at);
+    else report('pending', { why, pods: waiting }, at);
   },
 
   *evidence(claim, { derive, get, read }) {

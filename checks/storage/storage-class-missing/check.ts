@@ -1,8 +1,9 @@
 import { PersistentVolume, PersistentVolumeClaim, Pod, StatefulSet, StorageClass } from 'kubefault/resources';
 import { claimUsers, defineCheck, storageClassOf } from 'kubefault/sdk';
+import { repairOf, showClasses } from './repair.ts';
 
 const repair =
-  'kubectl get storageclass  # storageClassName is immutable: create {storageClass}, or recreate the claim with another class';
+  'Create StorageClass {storageClass}. Or create the claim again with another class, because storageClassName is immutable.';
 
 export default defineCheck({
   version: 2,
@@ -49,6 +50,7 @@ export default defineCheck({
         {
           since,
           path: ['spec', 'storageClassName'],
+          repair: reader => repairOf(subject, storageClass, reader),
           instead: () => (derive(claimUsers).of(subject).length > 0 ? undefined : ['claimUnused', { storageClass }]),
         },
       );
@@ -63,7 +65,11 @@ export default defineCheck({
       // Once the claim exists, the finding is on the claim.
       const firstClaim = { namespace, name: `${templateName}-${name}-${subject.spec?.ordinals?.start ?? 0}` };
       if (storageClass && !get(PersistentVolumeClaim, firstClaim) && isMissing(storageClass))
-        report('template', { storageClass, template: templateName }, { key: templateName, since });
+        report(
+          'template',
+          { storageClass, template: templateName },
+          { key: templateName, since, repair: () => ({ look: showClasses }) },
+        );
     }
   },
 

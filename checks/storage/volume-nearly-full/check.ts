@@ -6,7 +6,9 @@ import {
   defineCheck,
   formatBytes,
   ifSeen,
+  input,
   isVirtualNode,
+  patch,
   shortageOf,
   storageClassOf,
 } from 'kubefault/sdk';
@@ -34,7 +36,8 @@ export default defineCheck({
       repair: 'Delete files that the application does not need. A larger volume may not have more inodes.',
     },
   },
-  repair: 'kubectl edit {object}  # raise spec.resources.requests.storage, which needs allowVolumeExpansion',
+  repair:
+    'Delete files that the application does not need, or enlarge the volume. A larger volume needs allowVolumeExpansion in its StorageClass.',
 
   examine(claim, { cannotTell, derive, get, options, read, report, skip }) {
     const { name, namespace = '' } = claim.metadata;
@@ -64,7 +67,19 @@ export default defineCheck({
     if (!shortage) return;
     const format = shortage.of === 'bytes' ? formatBytes : String;
     const related = [{ kind: 'Pod', namespace, name: pod.metadata.name }];
-    report(shortage.of, { free: format(shortage.free), capacity: format(shortage.capacity) }, { related });
+    report(
+      shortage.of,
+      { free: format(shortage.free), capacity: format(shortage.capacity) },
+      {
+        related,
+        repair: reader => {
+          const { allowVolumeExpansion } = reader.get(StorageClass, { name: storageClassOf(claim) ?? '' }) ?? {};
+          if (shortage.of !== 'bytes' || !allowVolumeExpansion) return undefined;
+          const fix = patch(claim, { spec: { resources: { requests: { storage: input('SIZE') } } } });
+          return { fix, warning: 'A volume cannot shrink again.' };
+        },
+      },
+    );
   },
 
   evidence: (claim, { get }) => {

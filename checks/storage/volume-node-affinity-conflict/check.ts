@@ -10,6 +10,7 @@ import {
   toRef,
 } from 'kubefault/sdk';
 import { formatTerms, obstacle, unusableSince, waitingClaims } from './facts.ts';
+import { repairOf } from './repair.ts';
 
 export default defineCheck({
   version: 2,
@@ -29,7 +30,8 @@ export default defineCheck({
     },
     noUsableNode: {
       text: 'has a volume node affinity conflict for {volume} (PersistentVolumeClaim {claim}): {nodes}',
-      repair: 'Let the Pod run on Node {node}. If the Node is cordoned: kubectl uncordon {node}',
+      repair:
+        'Let the Pod run on Node {node}: make the Node usable, or change the nodeSelector, affinity or tolerations of the Pod.',
     },
     noVolumeNear: {
       text: 'is unschedulable wherever StorageClass {storageClass} can bind PersistentVolumeClaim {claim}: {nodes}',
@@ -40,6 +42,7 @@ export default defineCheck({
       repair: 'Copy the data of one volume into a new volume with the node affinity of the other volume.',
     },
   },
+  fields: ['nodeSelector', 'nodeAffinity', 'tolerations', 'claimName'],
   causedBy: {
     'maintenance/node-left-cordoned': 'related',
     'node/heartbeat-lost': 'related',
@@ -66,7 +69,11 @@ export default defineCheck({
       if (near.length === 0) report('noSuchNode', { ...data, terms: formatTerms(affinity) }, at);
       else {
         const node = (near.find(isCordoned) ?? near[0])?.metadata.name ?? 'NODE';
-        report('noUsableNode', { ...data, nodes: obstacles.slice(0, 3).join(', '), node }, at);
+        report(
+          'noUsableNode',
+          { ...data, nodes: obstacles.slice(0, 3).join(', '), node },
+          { ...at, repair: () => repairOf(pod, near) },
+        );
       }
     }
     const isUsable = (node: Node): boolean =>
