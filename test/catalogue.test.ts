@@ -81,11 +81,3 @@ for (const { id, folder, files } of found)
     for (const fixture of await readdir(join(folder, 'fixtures')))
       t.match(fixture, /^(pass|fail|na|inconclusive)-[a-z0-9-]+\.yaml$/);
   });
-
-t.test('every message has a repair: a command in lower case, or a sentence', async t => {
-  for (const [id, { messages, repair: ofCheck }] of Object.entries(builtin.checks))
-    for (const [name, message] of Object.entries(messages as Record<string, string | Message>)) {
-      const repair = (typeof message === 'string' ? undefined : message.repair) ?? ofCheck;
-      t.match(repair, /^(?:[a-z]+ |[A-Z])[^\n]*$/, `${id} ${name}`);
-    }
-});

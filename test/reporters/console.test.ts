@@ -1,5 +1,6 @@
 import stringWidth from 'string-width';
 import t from 'tap';
+import { loadReporter } from '../../src/reporters/index.ts';
 import { console } from '../../src/reporters/console.ts';
 import type { Cause } from '../../src/results/cause.ts';
 import type { RunEvent } from '../../src/results/event.ts';
@@ -159,7 +160,18 @@ const runWith = (findings: readonly Finding[], causes: readonly Cause[] = []): r
 const print = (events: readonly RunEvent[], verbose = false): Promise<string> =>
   text(console(stream(events), { color: false, verbose }));
 
-t.test('the repair is shown below a cause', async t => {
+t.test('each format shows the change and the commands, and the console wraps no command', async t => {
+  const [command, look] = ['patch', 'get'].map(verb => `kubectl ${verb}${' word'.repeat(30)}`) as [string, string];
+  const change = { on: { kind: 'Node', name: 'b' }, source: 'history', by: 'ops', fields: [{ path: 'spec.a', from: '1', to: '2' }], count: 1 } as const;
+  const events = runWith([finding('is cordoned', { change, look, advice: 'Think.', fix: { command, node: 'a', warning: 'Costs.' } })]);
+  const lines = ['Node b changed by ops, after the earlier recording: a 1 to 2', 'Think.', look, 'warning: Costs.', 'On Node a:', command];
+  for (const name of ['console', 'junit', 'sarif', 'markdown', 'html', 'github', 'gitlab'] as const) {
+    const report = await text((await loadReporter(name))(stream(events), { color: false, width: 80 }));
+    t.same(lines.filter(line => !report.includes(line)), [], name);
+  }
+});
+
+t.test('the repair of a report of version 1.2 is shown below a cause', async t => {
   const repair = 'kubectl uncordon a';
   t.match(
     await print(runWith([finding('is cordoned', { repair })])),

@@ -90,8 +90,13 @@ export interface PoisonedCheck {
 }
 
 /** Runs each built-in check on its failing fixtures, with hostile texts in them. */
-export async function examinePoisoned(seed: number): Promise<readonly PoisonedCheck[]> {
+export function examinePoisoned(seed: number): Promise<readonly PoisonedCheck[]> {
   const next = random(seed);
+  return examineFixtures(objects => poisoned(objects, next));
+}
+
+/** Runs each built-in check on its failing fixtures. */
+export async function examineFixtures(change = (objects: readonly RawObject[]) => objects): Promise<readonly PoisonedCheck[]> {
   const all: PoisonedCheck[] = [];
   for (const id of Object.keys(builtin.checks)) {
     const { check, contract }: Proven = (await import(join(compiledChecks, id, 'contract.js'))).default;
@@ -100,7 +105,7 @@ export async function examinePoisoned(seed: number): Promise<readonly PoisonedCh
       // `loadFixtures` also reads the other fixtures, and has a slower parser.
       const yaml = await readFile(join(builtinChecks, id, 'fixtures', `${fixture}.yaml`), 'utf8');
       const objects = loadAll(yaml, undefined, { schema: CORE_SCHEMA }).filter(Boolean) as RawObject[];
-      examinations.push(examine(check, poisoned(objects, next), conditionsOf(contract, fixture)));
+      examinations.push(examine(check, change(objects), conditionsOf(contract, fixture)));
     }
     all.push({ id, check, examinations });
   }

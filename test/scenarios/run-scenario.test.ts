@@ -5,20 +5,22 @@ import type { BrokenCluster, Scenario } from '../../src/testing/define-scenario.
 /** A cluster that is as the steps leave it: `broken` decides what is found. */
 function world(
   t: Test,
-  options: { readonly blind?: boolean; readonly never?: boolean; readonly ending?: number } = {},
+  options: { readonly blind?: boolean; readonly never?: boolean; readonly ending?: number; readonly fix?: object } = {},
 ): any {
   const calls: string[] = [];
   const state = { broken: false, looks: 0, earlier: [] as unknown[] };
   const kubectl = async (_: string, args: readonly string[], { input = '' } = {}): Promise<string> => {
     calls.push(`kubectl ${args.slice(2).join(' ')}${input ? ` < ${input.trim()}` : ''}`);
     const left = (options.ending ?? 0) - calls.filter(call => call.startsWith('kubectl get namespaces ')).length;
+    if (args.includes('json')) return '{"items":[]}';
     return args.includes('namespaces') ? `Active${left >= 0 ? ' Terminating' : ''}` : '';
   };
   const exec = async (node: string, command: readonly string[]): Promise<any> => {
     calls.push(`${node}: ${command.at(-1)}`);
+    if (command.at(-1) === 'mend') state.broken = false;
     return { stdout: 'done' };
   };
-  const finding = { id: 'a', on: { kind: 'Node', name: 'c-worker' }, message: 'no', text: 'is not' };
+  const finding = { id: 'a', on: { kind: 'Node', name: 'c-worker' }, message: 'no', text: 'is not', fix: options.fix };
   const look = async (_: string, _scenario: unknown, { earlier }: any): Promise<any> => {
     state.earlier.push(earlier?.look);
     state.looks++;
@@ -70,6 +72,18 @@ t.test('a scenario passes if the cluster is healthy, then broken, then repaired'
   t.equal(state.looks, 3);
   t.ok(outcome.broken, 'and what it was when broken is kept');
   t.same(state.earlier, [undefined, 1, 1], 'what was healthy is the history of what came after');
+});
+
+t.test('a complete command runs as printed, and must repair the cluster', async t => {
+  const outcomeWith = async (fix: object) => {
+    const w = world(t, { fix: { node: 'c-worker', ...fix } });
+    let tests = 0;
+    const { commands, failed } = await w.run({ fault: w.breaks, works: async () => ++tests, repair: w.mends });
+    return { commands, tests, problems: failed?.problems };
+  };
+  t.same(await outcomeWith({ command: 'mend' }), { commands: ['mend'], tests: 1, problems: undefined });
+  t.same(await outcomeWith({ command: 'mend <A>', inputs: ['A'] }), { commands: [], tests: 0, problems: undefined });
+  t.match(await outcomeWith({ command: 'true' }), { problems: ['printed: true', /is fail/] });
 });
 
 t.test('a failed scenario reports its phase and the findings', async t => {

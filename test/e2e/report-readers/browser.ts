@@ -8,6 +8,7 @@ export interface Page {
   evaluate(script: string): Promise<unknown>;
   addInitScript(script: string): Promise<void>;
   click(selector: string): Promise<void>;
+  waitForSelector(selector: string): Promise<unknown>;
   isVisible(selector: string): Promise<boolean>;
   emulateMedia(options: { media: 'print' | 'screen' }): Promise<void>;
   readonly keyboard: { press(key: string): Promise<void>; type(text: string): Promise<void> };
@@ -26,6 +27,7 @@ export interface Browser {
   newContext(options: {
     colorScheme?: 'light' | 'dark';
     javaScriptEnabled?: boolean;
+    permissions?: readonly string[];
     viewport?: { width: number; height: number };
   }): Promise<Context>;
   close(): Promise<void>;

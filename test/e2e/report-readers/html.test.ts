@@ -18,9 +18,10 @@ const guide = {
   repair: '- [ ] look\n- [x] repair\n\n> quoted\n\n## A heading',
   waive: '1. never',
 };
-/** Each check with its entry of the catalogue. */
+const fix = { command: `kubectl patch service/a -p '{"a":"${'<b>  '.repeat(30)}"}'` };
+/** Each check with its entry of the catalogue, and each finding with a command. */
 const explained = everyVerdict.map(event =>
-  event.type === 'check' ? { ...event, result: { ...event.result, check: { ...event.result.check, guide } } } : event,
+  event.type === 'check' ? { ...event, result: { ...event.result, check: { ...event.result.check, guide }, findings: event.result.findings.map(finding => ({ ...finding, fix })) } } : event,
 );
 
 /** By path. */
@@ -85,6 +86,19 @@ if (chromium) {
     }
     return wrong;
   };
+
+  t.test('a button copies the command exactly', async t => {
+    const wrong = await visit(
+      '/every-verdict',
+      async page => {
+        await page.click('.copy');
+        await page.waitForSelector('.copy:text("Copied")');
+        t.equal(await page.evaluate('navigator.clipboard.readText()'), fix.command);
+      },
+      { permissions: ['clipboard-read', 'clipboard-write'] },
+    );
+    t.same(wrong, []);
+  });
 
   if (!axe) needs(t, 'axe-core of test/consumers');
   else {
