@@ -116,7 +116,7 @@ export async function runScenario(
         isRecorded: options.isRecorded && phase === 'fault',
       });
       const run = options.others ? withoutOthers(whole, options.others) : whole;
-      const problems = phase === 'fault' ? disagreements(scenario, cluster.name, run) : unhealthy(run);
+      const problems = phase === 'fault' ? disagreements(scenario, cluster.name, run) : unhealthy(phase === 'fix' ? withoutDrift(run) : run);
       if (problems.length > 0) return problems;
       for (const trial of phase === 'fault' ? trials(run) : []) await runPrinted(trial, options.kind, options.signal);
       runs[phase] = run;
@@ -126,6 +126,11 @@ export async function runScenario(
     }
   }
 }
+
+/** After an undo, the applied manifest still has the fault. The check of drift is right to say so. */
+const withoutDrift = ({ results }: ClusterRun): Pick<ClusterRun, 'results'> => ({
+  results: results.filter(({ check }) => check.id !== 'rollout/drift-from-applied'),
+});
 
 /** The functions that change the cluster at the start of each phase, and at the end of the scenario. */
 function stepsOf(
