@@ -14,9 +14,10 @@ export interface NameAndKey {
 const sources = {
   ConfigMap: ['configMapKeyRef', 'configMapRef', 'configMap'],
   Secret: ['secretKeyRef', 'secretRef', 'secret'],
+  Container: ['resourceFieldRef'],
 } as const satisfies Readonly<Record<string, readonly string[]>>;
 
-/** Lets all references to a ConfigMap or a Secret use another name, or another key: see `changePods`. */
+/** Lets all references to a ConfigMap, a Secret or a container use another name, or another key: see `changePods`. */
 export function correctReferences(
   object: Pod | PodController,
   kind: keyof typeof sources,
@@ -28,7 +29,7 @@ export function correctReferences(
   const corrected = (value: any, field = ''): unknown => {
     if (typeof value !== 'object' || value === null) return value;
     if (Array.isArray(value)) return value.map(item => corrected(item));
-    const nameField = 'secretName' in value ? 'secretName' : 'name';
+    const nameField = ['secretName', 'containerName'].find(name => name in value) ?? 'name';
     if (sources[kind].some(source => source === field) && value[nameField] === wrong.name)
       return { ...correctKey(value), [nameField]: right.name, items: value.items?.map(correctKey) };
     return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, corrected(inner, key)]));

@@ -79,8 +79,8 @@ export default defineCheck({
       const started = pod && references.every(({ users }) => users.every(user => hasStarted(pod, user)));
       const later = started || idle || livePods.length > 0;
       const [configMap = '', key] = id.split('/');
-      const firstKey = references.find(reference => reference.key)?.key ?? 'KEY';
-      const data = { configMap, key: key ?? '', firstKey, places: references.map(({ place }) => place).join(', ') };
+
+      const data = { configMap, key: key ?? '', places: references.map(({ place }) => place).join(', ') };
       const since = pod && !started ? condition(pod, 'ContainersReady')?.lastTransitionTime : undefined;
       const notCausedBy = configMap === 'kube-root-ca.crt' ? [] : ['access/root-ca-configmap-missing'];
       const repair = (reader: Reader<typeof ConfigMap>): Repair | undefined =>

@@ -6,7 +6,11 @@ import {
   containersWithoutState,
   defineCheck,
   excerpt,
+  fieldsOfSettings,
+  type Repair,
   searchedLogs,
+  showLastRun,
+  showLog,
 } from 'kubefault/sdk';
 import { isRefusal, isServer } from './facts.ts';
 
@@ -47,7 +51,13 @@ export default defineCheck({
       const last = refusals.at(-1);
       if (!last) continue;
       const message = isServer(pod, container) ? 'refuses' : 'refused';
-      report(message, { container, line: excerpt(last.text) }, { key: container, since: refusals[0]?.at });
+      const fields = message === 'refused' ? [...fieldsOfSettings, 'secret', 'serviceAccountName'] : [];
+      const repair = (): Repair => ({ look: isReady ? showLog(pod, container) : showLastRun(pod, container) });
+      report(
+        message,
+        { container, line: excerpt(last.text) },
+        { key: container, since: refusals[0]?.at, fields, repair },
+      );
       reported.add(container);
     }
     if (containersWithoutState(pod).length > 0) cannotTell('the state of a container is not reported');

@@ -5,13 +5,17 @@ import {
   containersWithoutState,
   defineCheck,
   excerpt,
+  fieldsOfSettings,
   livePodsOf,
   podSpecOf,
+  type Reader,
+  type Repair,
   searchedLogs,
   wantsPods,
   workloads,
 } from 'kubefault/sdk';
 import { isExternal, missingService, unresolvedIn, usesClusterDns } from './facts.ts';
+import { repairOf } from './repair.ts';
 
 const named =
   'container {container} is configured to reach {host}, but there is no Service {service}{elsewhere}' as const;
@@ -50,6 +54,7 @@ export default defineCheck({
     externalUnharmed: { text: external, severity: 'medium', repair: repairOfExternal },
   },
   repair: 'Configure container {container} with an existing Service (NAME.NAMESPACE), or create Service {service}.',
+  fields: [...fieldsOfSettings, 'dnsConfig', 'dnsPolicy', 'hostAliases'],
   causedBy: { ...causesOfExternal, 'service/governing-service-missing': 'owner' },
 
   examine(object, { cannotTell, derive, get, list, older, read, report, settings, skip }) {
@@ -71,7 +76,9 @@ export default defineCheck({
       if (missing) {
         const { service, elsewhere } = missing;
         const data = { container, host, service: `${service.namespace}/${service.name}`, elsewhere };
-        const at = { key, since, related: [service], notCausedBy: Object.keys(causesOfExternal) };
+        const repair = (reader: Pick<Reader<typeof Service>, 'list'>): Repair =>
+          repairOf(object, container, host, service, reader);
+        const at = { key, since, related: [service], notCausedBy: Object.keys(causesOfExternal), repair };
         if (line !== undefined) report('unresolved', { ...data, line: excerpt(line) }, at);
         else report(isTroubled ? 'named' : 'namedUnharmed', data, at);
       } else if (line !== undefined && isExternal(host, resolver, { get }))

@@ -1,5 +1,13 @@
 import { Pod, Service } from 'kubefault/resources';
-import { configuredAddresses, defineCheck, formatRef, servicesIn } from 'kubefault/sdk';
+import {
+  configuredAddresses,
+  correctAddress,
+  defineCheck,
+  fieldsOfSettings,
+  formatRef,
+  type Repair,
+  servicesIn,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -20,6 +28,8 @@ export default defineCheck({
   },
   repair: 'Correct the port in the configuration of container {container}, or add port {port} to {service}.',
 
+  fields: fieldsOfSettings,
+
   examine(pod, { cannotTell, get, report }) {
     const { containers = [], initContainers = [] } = pod.spec ?? {};
     if (containers.length === 0) return cannotTell('names no container');
@@ -39,7 +49,12 @@ export default defineCheck({
           port,
           ports: ports.map(own => own.port).join(', '),
         };
-        report('unserved', data, { key: `${container}/${address}`, related: [ref] });
+        // People often take the targetPort for the port.
+        const meant =
+          ports.find(({ targetPort }) => String(targetPort) === port) ?? (ports.length === 1 ? ports[0] : undefined);
+        const repair = (): Repair | undefined =>
+          meant && correctAddress(pod, container, address, address.replace(/\d+$/, String(meant.port)));
+        report('unserved', data, { key: `${container}/${address}`, related: [ref], repair });
       }
   },
 });

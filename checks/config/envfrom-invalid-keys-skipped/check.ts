@@ -24,6 +24,8 @@ export default defineCheck({
   },
   repair: 'Rename the keys, or set a prefix such as CFG_ in envFrom, so that each name begins with a letter.',
 
+  fields: ['container.envFrom'],
+
   examine(pod, { cannotTell, get, report, skip }) {
     const { namespace } = pod.metadata;
     const sources = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])].flatMap(

@@ -1,5 +1,5 @@
 import { ConfigMap, Pod } from 'kubefault/resources';
-import { defineCheck, isReady, joinSome, keysOfConfigMap } from 'kubefault/sdk';
+import { changeContainer, defineCheck, isReady, joinSome, keysOfConfigMap, misspelt, type Repair } from 'kubefault/sdk';
 import { filesMountedBy } from './facts.ts';
 
 const text =
@@ -16,7 +16,8 @@ export default defineCheck({
   ignores: ['finished', 'being-deleted'],
   reads: [ConfigMap],
   messages: { missing: text, missingUnharmed: { text, severity: 'medium' } },
-  repair: 'kubectl edit {object}  # correct subPath of {path}, or add key {key} to ConfigMap {configMap}',
+  repair: 'Correct the subPath of {path}, or add key {key} to ConfigMap {configMap}.',
+  fields: ['container.volumeMounts', 'configMap'],
 
   examine(pod, { cannotTell, get, report, skip }) {
     const { creationTimestamp: since, namespace } = pod.metadata;
@@ -30,7 +31,18 @@ export default defineCheck({
       if (existing.some(name => name === key || name.startsWith(`${key}/`))) continue;
       const data = { configMap, container, path, key, keys: joinSome(existing, 5) || '(none)' };
       const related = [{ kind: 'ConfigMap', namespace, name: configMap }];
-      report(isReady(pod) ? 'missingUnharmed' : 'missing', data, { key: `${container} ${path}`, since, related });
+      const repair = (): Repair | undefined => {
+        const subPath = misspelt(key, existing);
+        return subPath === undefined
+          ? undefined
+          : changeContainer(pod, container, { volumeMounts: [{ mountPath: path, subPath }] });
+      };
+      report(isReady(pod) ? 'missingUnharmed' : 'missing', data, {
+        key: `${container} ${path}`,
+        since,
+        related,
+        repair,
+      });
     }
   },
 });

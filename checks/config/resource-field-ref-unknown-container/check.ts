@@ -1,5 +1,14 @@
 import { CronJob, Job, Pod } from 'kubefault/resources';
-import { defineCheck, groupBy, podSpecOf, templateLeftOut, workloads } from 'kubefault/sdk';
+import {
+  correctReferences,
+  defineCheck,
+  groupBy,
+  misspelt,
+  podSpecOf,
+  type Repair,
+  templateLeftOut,
+  workloads,
+} from 'kubefault/sdk';
 import { unknownContainers } from './facts.ts';
 
 export default defineCheck({
@@ -15,9 +24,11 @@ export default defineCheck({
   messages: {
     unknown: {
       text: 'has a resourceFieldRef to container {container}, which the Pod does not have ({places})',
-      repair: 'kubectl edit {object}  # set containerName of {place} to one of: {existing}',
+      repair: 'Set containerName of {place} to one of these names: {existing}.',
     },
   },
+
+  fields: ['resourceFieldRef'],
 
   examine(object, { cannotTell, list, report, skip }) {
     const leftOut = object.kind === 'Pod' ? undefined : templateLeftOut(object, { list });
@@ -26,11 +37,16 @@ export default defineCheck({
     if (!spec?.containers?.length) return cannotTell('names no container');
     const unknown = unknownContainers(spec);
     if (unknown.length === 0) return;
-    const existing = [...(spec.initContainers ?? []), ...spec.containers].map(({ name }) => name);
+    const existing = [...(spec.initContainers ?? []), ...spec.containers].map(({ name = '' }) => name);
     for (const [container, references] of groupBy(unknown, reference => reference.container)) {
       const places = references.map(({ place }) => place);
       const data = { container, places: places.join(', '), place: places[0] ?? '', existing: existing.join(', ') };
-      report('unknown', data, { key: container });
+      const name = existing.length === 1 ? existing[0] : misspelt(container, existing);
+      const repair =
+        name === undefined
+          ? undefined
+          : (): Repair => correctReferences(object, 'Container', { name: container }, { name });
+      report('unknown', data, { key: container, repair });
     }
   },
 });

@@ -1,7 +1,17 @@
 import { EventsOf } from 'kubefault/documents';
-import { Pod } from 'kubefault/resources';
-import { condition, containerStatuses, defineCheck, eventTime, keyedReferences, latest, toRef } from 'kubefault/sdk';
+import { Pod, Secret } from 'kubefault/resources';
+import {
+  condition,
+  containerStatuses,
+  defineCheck,
+  eventTime,
+  keyedReferences,
+  latest,
+  type Repair,
+  toRef,
+} from 'kubefault/sdk';
 import { complaints, progressOf } from './facts.ts';
+import { repairOf } from './repair.ts';
 
 /** While a volume cannot be mounted, the kubelet repeats the event every few minutes. So an older event is outdated. */
 const repeated = '10m';
@@ -18,18 +28,19 @@ export default defineCheck({
   subject: Pod,
   ignores: ['finished', 'being-deleted'],
   documents: [EventsOf],
+  enriches: [Secret],
   since: { condition: 'ContainersReady' },
   messages: {
     missing: {
       text: 'needs Secret {secret}, which does not exist ({places})',
-      repair: 'kubectl create secret generic {secret} -n {object.namespace} --from-file={firstKey}=FILE',
+      repair: 'Create Secret {secret} again from its source, or correct its name in the Pod template.',
     },
     keyMissing: {
       text: 'needs key {key}, which Secret {secret} does not have ({places})',
-      repair:
-        'kubectl edit secret {secret} -n {object.namespace}  # add the missing key under stringData, in plain text',
+      repair: 'Add key {key} to Secret {secret}, or correct the key in the Pod template.',
     },
   },
+  fields: ['secretKeyRef', 'secretRef', 'secret'],
   causedBy: {
     'control-plane/namespace-stuck-terminating': 'same-namespace',
     'access/token-secret-missing': 'same-pod',
@@ -47,10 +58,11 @@ export default defineCheck({
       if (reported.has(id)) return;
       reported.add(id);
       const related = [{ kind: 'Secret', namespace: pod.metadata.namespace, name: secret }];
-      const firstKey = references.find(reference => reference.name === secret && reference.key)?.key ?? 'KEY';
-      const data = { secret, firstKey, places: places.join(', ') };
-      if (key === undefined) report('missing', data, { key: id, related });
-      else report('keyMissing', { ...data, key }, { key: id, related });
+      const data = { secret, places: places.join(', ') };
+      const repair = (reader: Parameters<typeof repairOf>[2]): Repair | undefined =>
+        repairOf(pod, { name: secret, key }, reader);
+      if (key === undefined) report('missing', data, { key: id, related, repair });
+      else report('keyMissing', { ...data, key }, { key: id, related, repair });
     };
     for (const { container, message } of refused)
       for (const { secret = '', key } of complaints(message)) {

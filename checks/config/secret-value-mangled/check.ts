@@ -1,11 +1,9 @@
 import { Pod, Secret } from 'kubefault/resources';
 import { defineCheck, isLive, keyedReferences, toRef } from 'kubefault/sdk';
+import { repairOf } from './repair.ts';
 
 /** Programs read these types as files. */
 const typesOfFiles = ['kubernetes.io/tls', 'kubernetes.io/dockerconfigjson', 'helm.sh/release.v1'];
-
-const repair =
-  'kubectl patch secret {object.name} -n {object.namespace} -p \'{"stringData":{"{key}":"VALUE"}}\'  # then restart the Pods';
 
 export default defineCheck({
   version: 1,
@@ -26,22 +24,24 @@ export default defineCheck({
       confidence: 'suspected',
     },
   },
-  repair,
+  repair: 'Write the plain value into key {key}. Then restart the Pods that use the key.',
 
-  examine({ metadata, problems = [], type }, { list, report, skip }) {
+  examine(secret, { list, report, skip }) {
+    const { metadata, problems = [], type } = secret;
     const { name, namespace = '' } = metadata;
     if (typesOfFiles.includes(type ?? '')) return skip('is read as a file');
     if (problems.length === 0) return;
     const pods = list(Pod, { namespace }).filter(isLive);
     for (const { key, problem } of problems) {
-      const user = pods.find(({ spec }) =>
+      const users = pods.filter(({ spec }) =>
         keyedReferences(spec ?? {}, 'Secret').some(
           reference => reference.name === name && !reference.volume && (reference.key ?? key) === key,
         ),
       );
+      const [user] = users;
       if (!user) continue;
       const data = { key, user: `Pod ${user.metadata.name}` };
-      const at = { key, related: [toRef(user)] };
+      const at = { key, related: [toRef(user)], repair: () => repairOf(secret, key, problem, users) };
       if (problem === 'binary') report('binary', data, at);
       else report(problem === 'line-break' ? 'lineBreak' : 'encodedTwice', data, at);
     }

@@ -1,5 +1,14 @@
 import { ConfigMap, Pod } from 'kubefault/resources';
-import { containerStatuses, defineCheck, earliest, groupBy, ownerOf } from 'kubefault/sdk';
+import {
+  command,
+  containerStatuses,
+  defineCheck,
+  earliest,
+  groupBy,
+  hasRollout,
+  type Repair,
+  workloadOf,
+} from 'kubefault/sdk';
 import { changesOf, readAtStart } from './facts.ts';
 
 export default defineCheck({
@@ -17,7 +26,7 @@ export default defineCheck({
     stale: {
       text: 'reads ConfigMap {configMap} only at startup, and the ConfigMap has changed since ({places})',
       confidence: 'suspected',
-      repair: 'kubectl delete pod {pod} -n {object.namespace}  # or kubectl rollout restart, for all replicas',
+      repair: 'Replace the Pod. A Pod without a controller has to be created again from its manifest.',
     },
   },
 
@@ -43,11 +52,14 @@ export default defineCheck({
         return since && !isNew ? [{ since, place }] : [];
       });
       if (stale.length === 0) continue;
-      const data = { configMap: name, pod: pod.metadata.name, places: stale.map(({ place }) => place).join(', ') };
+      const data = { configMap: name, places: stale.map(({ place }) => place).join(', ') };
       const related = [{ kind: 'ConfigMap', namespace, name }];
-      const repair = ownerOf(pod)
-        ? undefined
-        : 'Recreate the Pod from its manifest. No controller replaces a deleted Pod.';
+      const repair = hasRollout(pod)
+        ? (): Repair => ({
+            fix: command`kubectl rollout restart ${workloadOf(pod)}`,
+            warning: 'Replaces the Pods. The new Pods use the changed values.',
+          })
+        : undefined;
       report('stale', data, { key: name, repair, since: earliest(stale.map(({ since }) => since)), related });
     }
   },

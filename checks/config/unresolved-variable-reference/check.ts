@@ -1,6 +1,7 @@
 import { ConfigMap, CronJob, Job, Pod, Service } from 'kubefault/resources';
-import { defineCheck, keysOfConfigMap, podSpecOf, templateLeftOut, workloads } from 'kubefault/sdk';
+import { defineCheck, fieldsOfSettings, keysOfConfigMap, podSpecOf, templateLeftOut, workloads } from 'kubefault/sdk';
 import { definitionOf, variablesUsed } from './facts.ts';
+import { repairOf } from './repair.ts';
 
 export default defineCheck({
   version: 2,
@@ -20,7 +21,8 @@ export default defineCheck({
       'container {container} has an unexpanded $({variable}) in the value of {holder}: no such environment variable is defined before {holder}',
   },
   repair:
-    'kubectl edit {object}  # define {variable} under env of container {container}, or write $$({variable}) for the literal text',
+    'Define {variable} under env of container {container}, above its use. For the literal text, write $$({variable}).',
+  fields: fieldsOfSettings,
   causedBy: { 'config/configmap-reference-broken': 'same-object' },
 
   examine(object, { cannotTell, get, list, report, skip }) {
@@ -43,7 +45,8 @@ export default defineCheck({
       const definition = definitionOf(variable, container, reader);
       const { name = '' } = container;
       const [data, key] = [{ container: name, variable }, `${name}/${variable}`];
-      if (definition === 'none' && holder === undefined) report('undefined', data, { key });
+      if (definition === 'none' && holder === undefined)
+        report('undefined', data, { key, repair: () => repairOf(object, container, variable, reader.keysOf) });
       if (definition === 'none' && holder !== undefined)
         report('undefinedInValue', { ...data, holder }, { key: `${key}/${holder}` });
       if (definition === 'unknown') cannotTell(`a Secret may define ${variable} for container ${name}`);

@@ -1,5 +1,5 @@
 import { Deployment, type ManagedField, ReplicaSet } from 'kubefault/resources';
-import { defineCheck, latest, newestReplicaSet, toRef } from 'kubefault/sdk';
+import { command, defineCheck, latest, newestReplicaSet, type Repair, toRef } from 'kubefault/sdk';
 import { createdByApply, imagesOf, revisionOf } from './facts.ts';
 
 export default defineCheck({
@@ -29,7 +29,7 @@ export default defineCheck({
   messages: {
     changed: 'was changed by hand after its manifest was applied: the next apply restores revision {applied}',
   },
-  repair: 'kubectl diff -f FILE  # write the change into the manifest, or apply the manifest again',
+  repair: 'If the change by hand is right, write the change into the manifest. Otherwise apply the manifest again.',
 
   examine(deployment, { cannotTell, list, options, report, skip }) {
     const { managedFields = [], namespace } = deployment.metadata;
@@ -50,7 +50,11 @@ export default defineCheck({
     if (!ofApply) return skip('has no ReplicaSet that shows what was applied');
     if (!current) return cannotTell('one of its ReplicaSets has no revision');
     if (ofApply === current) return;
-    report('changed', { applied: revisionOf(ofApply) }, { since, related: [toRef(ofApply)] });
+    // The change by hand is often the repair of a bad release, so no command goes back.
+    const repair = (): Repair => ({
+      look: command`kubectl rollout history ${deployment} --revision=${revisionOf(ofApply)}`,
+    });
+    report('changed', { applied: revisionOf(ofApply) }, { since, related: [toRef(ofApply)], repair });
   },
 
   evidence(deployment, { list }) {

@@ -1,5 +1,5 @@
 import { PodDisruptionBudget, ReplicationController } from 'kubefault/resources';
-import { condition, defineCheck, workloads } from 'kubefault/sdk';
+import { command, condition, defineCheck, type Repair, workloads } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -13,7 +13,7 @@ export default defineCheck({
   grace: '1m',
   since: { written: 'spec' },
   messages: { behind: 'is at generation {generation}, but its observedGeneration is {observed}' },
-  repair: 'kubectl get pods -n kube-system -l component=kube-controller-manager  # the log names the cause',
+  repair: 'Repair kube-controller-manager. Its log names the cause.',
   causedBy: { 'control-plane/controller-manager-inactive': 'cluster-wide' },
 
   examine(object, { cannotTell, report, skip }) {
@@ -27,6 +27,9 @@ export default defineCheck({
     if (generation <= observed) return;
     // The API server records no time for `kubectl scale` and for autoscalers.
     const isUndated = metadata.managedFields?.some(({ owns, time }) => owns.includes('spec') && time === undefined);
-    report('behind', { generation, observed }, isUndated ? { since: undefined } : {});
+    const repair = (): Repair => ({
+      look: command`kubectl logs -n kube-system -l component=kube-controller-manager --tail=50`,
+    });
+    report('behind', { generation, observed }, { ...(isUndated && { since: undefined }), repair });
   },
 });

@@ -1,10 +1,8 @@
 import { Secret } from 'kubefault/resources';
-import { defineCheck } from 'kubefault/sdk';
+import { command, defineCheck, type Repair } from 'kubefault/sdk';
 
 /** A release in one of these states has no revision that `helm rollback` could restore. */
 const withoutRollback = new Set(['pending-install', 'uninstalling']);
-const uninstall =
-  'If no Helm command is still running, uninstall release {release}. That deletes its objects, so save their data first.';
 
 export default defineCheck({
   version: 2,
@@ -19,11 +17,11 @@ export default defineCheck({
   messages: {
     failed: {
       text: 'revision {revision} of Helm release {release} has failed',
-      repair: 'helm history {release} -n {object.namespace}  # then upgrade again, or roll back to a deployed revision',
+      repair: 'Correct the cause of the failure, and upgrade release {release} again.',
     },
     pending: 'revision {revision} of Helm release {release} is stuck in {status}, which blocks upgrades',
   },
-  repair: 'helm rollback {release} -n {object.namespace}  # if no helm command is still running',
+  repair: 'If no Helm command is still running, roll release {release} back to a revision that has worked.',
   causedBy: { 'workload/replicas-unavailable': 'same-namespace', 'workload/job-failed': 'same-namespace' },
 
   examine({ metadata }, { list, report, skip }) {
@@ -36,8 +34,31 @@ export default defineCheck({
     const seconds = Number(modifiedAt ?? createdAt);
     const since = seconds > 0 ? new Date(seconds * 1000).toISOString() : creationTimestamp;
     const data = { release, revision, status };
-    if (status === 'failed') report('failed', data, { key: release, since });
-    else if (status.startsWith('pending-') || status === 'uninstalling')
-      report('pending', data, { key: release, since, repair: withoutRollback.has(status) ? uninstall : undefined });
+    const at = { key: release, since, repair: () => repairOf({ release, namespace, status }, revisions) };
+    if (status === 'failed') report('failed', data, at);
+    else if (status.startsWith('pending-') || status === 'uninstalling') report('pending', data, at);
   },
 });
+
+function repairOf(
+  { release, namespace, status }: Readonly<Record<'release' | 'namespace' | 'status', string>>,
+  revisions: readonly Secret[],
+): Repair {
+  const look = command`kubectl get secrets -n ${namespace} -l owner=helm,name=${release} -L version,status`;
+  if (withoutRollback.has(status))
+    return {
+      look,
+      advice: `If no Helm command is still running, uninstall release ${release}. That deletes its objects, so save their data first.`,
+    };
+  // Without a number, Helm goes to the revision before, which may have failed too.
+  const deployed = revisions.flatMap(({ metadata: { labels = {} } }) =>
+    labels['status'] === 'deployed' ? Number(labels['version']) || [] : [],
+  );
+  if (deployed.length === 0) return { look };
+  const revision = Math.max(...deployed);
+  return {
+    look,
+    fix: command`helm rollback ${release} ${revision} -n ${namespace}`,
+    warning: `Restores all objects of revision ${revision}, but not their data. Run the command only if no Helm command is still running.`,
+  };
+}

@@ -1,6 +1,7 @@
 import { HorizontalPodAutoscaler, Pod } from 'kubefault/resources';
-import { condition, defineCheck, excerpt, podSpecOf } from 'kubefault/sdk';
+import { condition, defineCheck, describe, excerpt, podSpecOf } from 'kubefault/sdk';
 import { excludedBy, involved, missingRequest, scalable, targetOf } from './facts.ts';
+import { addRequest, correctTarget } from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -17,12 +18,11 @@ export default defineCheck({
   messages: {
     cannotScale: {
       text: 'cannot scale {target}: {reason}: {words}',
-      repair: 'kubectl edit hpa {object.name} -n {object.namespace}  # scaleTargetRef must name an existing object',
+      repair: 'Let scaleTargetRef name an object that exists and can be scaled.',
     },
     inactive: {
       text: 'cannot compute the replica count of {target}: {reason}: {words}',
-      repair:
-        'Repair the metrics API. If a request is missing: kubectl set resources {workload} -n {object.namespace} -c {container} --requests={resource}=VALUE',
+      repair: 'Repair the metrics API, or correct the metrics of the HorizontalPodAutoscaler.',
     },
     ignored: {
       text: 'has no conditions: no controller has reconciled it, so {target} is not scaled',
@@ -47,15 +47,21 @@ export default defineCheck({
       return isDecided ? undefined : cannotTell('one of its conditions is not reported yet');
     }
     const { kind = 'its target', name = '' } = spec?.scaleTargetRef ?? {};
-    const data = { target: `${kind} ${name}`.trim(), workload: `${kind.toLowerCase()}/${name}` };
+    const data = { target: `${kind} ${name}`.trim() };
     const related = (reader: Parameters<typeof involved>[1]) => involved(autoscaler, reader);
     if (!failing) return report('ignored', data, { since: metadata.creationTimestamp, related });
     const { reason = '(no reason)', message = '(no message)', lastTransitionTime: since } = failing;
-    const words = { ...data, reason, words: excerpt(message), ...missingRequest(message) };
+    const words = { ...data, reason, words: excerpt(message) };
+    const missing = missingRequest(message);
     report(failing === able ? 'cannotScale' : 'inactive', words, {
       since,
       notCausedBy: excludedBy(reason, message),
       related,
+      fields: missing ? ['resources'] : [failing === able ? 'scaleTargetRef' : 'metrics'],
+      repair: reader =>
+        (failing === able ? correctTarget(autoscaler, reader) : missing && addRequest(autoscaler, missing, reader)) ?? {
+          look: describe(autoscaler),
+        },
     });
   },
 

@@ -15,10 +15,15 @@ export function excludedBy(reason: string, message: string): readonly string[] {
 }
 
 /** The request that a container lacks: `missing request for cpu in container web of Pod web-1`. */
-export function missingRequest(message: string): { readonly resource: string; readonly container: string } {
-  const [, resource = 'cpu', container = 'CONTAINER'] =
-    /missing request for ([\w-]+)(?: in container ([\w-]+))?/.exec(message) ?? [];
-  return { resource, container };
+export function missingRequest(message: string): MissingRequest | undefined {
+  const [, resource, container] = /missing request for ([\w-]+)(?: in container ([\w-]+))?/.exec(message) ?? [];
+  return resource === undefined ? undefined : { resource, container };
+}
+
+export interface MissingRequest {
+  readonly resource: string;
+  /** Undefined: the controller is too old to name the container. */
+  readonly container: string | undefined;
 }
 
 /** The APIServices that can serve each type of metric. */

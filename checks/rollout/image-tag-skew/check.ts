@@ -1,5 +1,5 @@
 import { DaemonSet, Deployment, Node, Pod, ReplicaSet, StatefulSet } from 'kubefault/resources';
-import { defineCheck, excerpt, groupBy, latest, livePodsOf, nameSome } from 'kubefault/sdk';
+import { defineCheck, excerpt, groupBy, input, latest, livePodsOf, nameSome, setImage } from 'kubefault/sdk';
 import { haveSameImages, runningImages } from './facts.ts';
 
 export default defineCheck({
@@ -13,7 +13,7 @@ export default defineCheck({
   ignores: ['being-deleted'],
   reads: [Pod, ReplicaSet, Node],
   messages: { differs: 'runs {count} different digests of image {image} in container {container}: {digests}' },
-  repair: 'kubectl set image {object} {container}=IMAGE  # use an immutable tag or a digest',
+  repair: 'Name the right image by its digest, or by a tag that never moves.',
 
   examine(workload, { get, list, report }) {
     const pods = livePodsOf(workload, { list });
@@ -43,7 +43,8 @@ export default defineCheck({
         count: byDigest.size,
         digests: excerpt(digests.join('; '), 300),
       };
-      return report('differs', data, { since: latest(group.flatMap(({ startedAt }) => startedAt ?? [])) });
+      const since = latest(group.flatMap(({ startedAt }) => startedAt ?? []));
+      return report('differs', data, { since, repair: () => setImage(workload, container, input('IMAGE')) });
     }
   },
 });

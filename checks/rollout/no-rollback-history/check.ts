@@ -1,5 +1,5 @@
 import { DaemonSet, Deployment, StatefulSet } from 'kubefault/resources';
-import { defineCheck, ownerOf } from 'kubefault/sdk';
+import { defineCheck, ownerOf, patch, type Repair } from 'kubefault/sdk';
 
 /** Labels of tools that keep their own history: Argo CD, Flux and Helm. */
 const ownHistory = [
@@ -8,6 +8,9 @@ const ownHistory = [
   'helm.toolkit.fluxcd.io/name',
   'kustomize.toolkit.fluxcd.io/name',
 ];
+
+/** The default of Kubernetes. */
+const defaultLimit = 10;
 
 export default defineCheck({
   version: 2,
@@ -20,7 +23,7 @@ export default defineCheck({
   ignores: ['being-deleted'],
   since: { written: 'spec' },
   messages: { none: 'has revisionHistoryLimit 0, so kubectl rollout undo finds no earlier revision' },
-  repair: 'kubectl patch {object} -p \'{"spec":{"revisionHistoryLimit":10}}\'  # takes effect with the next update',
+  repair: 'Raise revisionHistoryLimit. The next update then keeps the current revision.',
 
   examine(workload, { report, skip }) {
     const { labels = {}, annotations = {} } = workload.metadata;
@@ -28,6 +31,8 @@ export default defineCheck({
     const isOfHelm = labels['app.kubernetes.io/managed-by'] === 'Helm';
     if (isOfHelm || ownHistory.some(key => key in labels) || 'argocd.argoproj.io/tracking-id' in annotations)
       return skip('is rolled back with the tool that installs it');
-    if (workload.spec?.revisionHistoryLimit === 0) report('none', {}, { path: ['spec', 'revisionHistoryLimit'] });
+    if (workload.spec?.revisionHistoryLimit !== 0) return;
+    const repair = (): Repair => ({ fix: patch(workload, { spec: { revisionHistoryLimit: defaultLimit } }) });
+    report('none', {}, { path: ['spec', 'revisionHistoryLimit'], repair });
   },
 });

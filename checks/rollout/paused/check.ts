@@ -1,5 +1,15 @@
 import { Deployment, ReplicaSet } from 'kubefault/resources';
-import { condition, defineCheck, excerpt, lastWritten, latest, newestReplicaSet, toRef } from 'kubefault/sdk';
+import {
+  command,
+  condition,
+  defineCheck,
+  excerpt,
+  lastWritten,
+  latest,
+  newestReplicaSet,
+  type Repair,
+  toRef,
+} from 'kubefault/sdk';
 import { changedImages } from './facts.ts';
 
 export default defineCheck({
@@ -14,7 +24,7 @@ export default defineCheck({
   reads: [ReplicaSet],
   grace: '30m',
   messages: { pending: 'is paused, and its last change is not rolled out: {state}' },
-  repair: 'kubectl rollout resume {object}',
+  repair: 'Resume the rollout.',
 
   examine(deployment, { cannotTell, list, report, skip }) {
     const { metadata, spec, status } = deployment;
@@ -42,7 +52,11 @@ export default defineCheck({
       metadata.managedFields?.length ? lastWritten(metadata, 'spec') : undefined,
     ];
     const since = latest(times.filter(time => time !== undefined));
-    report('pending', { state }, { since, path: ['spec', 'paused'] });
+    const repair = (): Repair => ({
+      fix: command`kubectl rollout resume ${deployment}`,
+      warning: 'Rolls out all changes since the pause, and replaces the Pods.',
+    });
+    report('pending', { state }, { since, path: ['spec', 'paused'], repair });
   },
 
   evidence(deployment, { list }) {

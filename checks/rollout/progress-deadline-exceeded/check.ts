@@ -1,5 +1,17 @@
 import { Deployment, Pod, ReplicaSet } from 'kubefault/resources';
-import { defineCheck, formatDuration, newestReplicaSet, ofStandbys, podsNotRunning, toRef } from 'kubefault/sdk';
+import {
+  condition,
+  defineCheck,
+  describe,
+  fieldsOfPlacement,
+  fieldsOfProgram,
+  formatDuration,
+  newestReplicaSet,
+  ofStandbys,
+  podsNotRunning,
+  type Repair,
+  toRef,
+} from 'kubefault/sdk';
 import { linesOfRollout, rolloutOf, unlessMeant } from './facts.ts';
 
 /** If progressDeadlineSeconds has this value, the Deployment has no deadline. */
@@ -24,7 +36,7 @@ export default defineCheck({
     exceeded: 'reports ProgressDeadlineExceeded after {deadline} without progress: {state}',
     unfinished: 'has not finished its rollout: {state}',
   },
-  repair: 'kubectl rollout undo {object}  # or correct the template, and apply it',
+  repair: 'Find out why the new Pods are not available, and correct the Pod template.',
   causedBy: {
     'control-plane/namespace-stuck-terminating': 'same-namespace',
     ...podsNotRunning('owner'),
@@ -46,10 +58,22 @@ export default defineCheck({
     const { state, exceeded, wasComplete, since } = rollout;
     if (wasComplete) return skip('has finished its rollout, and lost Pods afterwards');
     const deadline = seconds >= noDeadline ? 0 : seconds * 1000;
-    const at = { since, unless: unlessMeant(deployment, older) };
+    const repair = (): Repair => ({ look: describe(deployment) });
+    const at = { since, unless: unlessMeant(deployment, older), fields: fieldsOfStall(deployment), repair };
     if (exceeded) report('exceeded', { deadline: formatDuration(deadline), state }, { ...at, grace: 0 });
     else report('unfinished', { state }, { ...at, grace: Math.max(deadline, options.stallAfter) });
   },
 
   evidence: linesOfRollout,
 });
+
+/** The template can only be the cause if the controller has created new Pods, and these Pods are not available. */
+function fieldsOfStall(deployment: Deployment): readonly string[] {
+  const { metadata, status } = deployment;
+  const hasNewPods =
+    status?.updatedReplicas && status.unavailableReplicas && status.observedGeneration === metadata.generation;
+  const isRefused = condition(deployment, 'ReplicaFailure')?.status === 'True';
+  return hasNewPods && !isRefused
+    ? [...fieldsOfProgram, ...fieldsOfPlacement, 'imagePullSecrets', 'readinessGates']
+    : [];
+}

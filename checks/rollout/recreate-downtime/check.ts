@@ -1,5 +1,5 @@
 import { Deployment, Service } from 'kubefault/resources';
-import { defineCheck, toRef } from 'kubefault/sdk';
+import { defineCheck, patch, type Repair, toRef } from 'kubefault/sdk';
 import { needsRecreate, servicesOf } from './facts.ts';
 
 export default defineCheck({
@@ -24,7 +24,7 @@ export default defineCheck({
   messages: {
     outage: 'uses strategy Recreate: each update terminates all {replicas} Pods, so Service {service} is down',
   },
-  repair: 'kubectl patch {object} -p \'{"spec":{"strategy":{"type":"RollingUpdate"}}}\'',
+  repair: 'Use the strategy RollingUpdate.',
 
   examine(deployment, { list, options, report, skip }) {
     const { strategy, replicas = 1 } = deployment.spec ?? {};
@@ -36,6 +36,14 @@ export default defineCheck({
     const [service, ...others] = servicesOf(deployment, { list });
     if (!service) return;
     const related = [service, ...others].map(toRef);
-    report('outage', { replicas, service: service.metadata.name }, { path: ['spec', 'strategy', 'type'], related });
+    const repair = (): Repair => ({
+      fix: patch(deployment, { spec: { strategy: { type: 'RollingUpdate' } } }),
+      warning: 'The old and the new version then run side by side during each update.',
+    });
+    report(
+      'outage',
+      { replicas, service: service.metadata.name },
+      { path: ['spec', 'strategy', 'type'], related, repair },
+    );
   },
 });

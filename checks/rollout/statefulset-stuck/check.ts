@@ -1,7 +1,11 @@
 import { ControllerRevision, Pod, StatefulSet } from 'kubefault/resources';
 import {
+  command,
   defineCheck,
+  describe,
+  fieldsOfUnready,
   formatReadiness,
+  isBeingDeleted,
   isInCrashLoop,
   isReady,
   lastWritten,
@@ -9,6 +13,7 @@ import {
   ofStandbys,
   plural,
   podsNotRunning,
+  type Repair,
   toRef,
   unlessStandbys,
   waitsForSpareRoom,
@@ -38,16 +43,16 @@ export default defineCheck({
   messages: {
     notReady: {
       text: 'has {done}, and waits for Pod {pod}, which is not Ready',
-      repair: 'kubectl delete pod {pod} -n {object.namespace}  # first correct the template, or the new Pod fails too',
+      repair: 'Find out why Pod {pod} is not Ready. If you correct the Pod template, also delete this Pod.',
     },
     missing: {
       text: 'has {done}, and Pod {pod} was not created',
-      repair: 'kubectl describe {object}  # the last events show why Pod {pod} cannot be created',
+      repair: 'Correct the cause that the last events of the StatefulSet name.',
     },
     onDelete: {
       text: 'has {done}: with strategy OnDelete, the other Pods keep their old revision until they are deleted',
       severity: 'low',
-      repair: 'kubectl delete pod {next} -n {object.namespace}  # then the other old Pods, one after another',
+      repair: 'Delete the old Pods one after another. Begin with Pod {next}.',
     },
   },
   causedBy: {
@@ -83,9 +88,17 @@ export default defineCheck({
                 older,
               )
             : undefined;
-        const at = { since, related: [toRef(pod.object), ...related], unless };
+        const { object, isOutdated } = pod;
+        const fields = isOutdated ? [] : fieldsOfUnready(object);
+        const at = {
+          since,
+          related: [toRef(object), ...related],
+          unless,
+          fields,
+          repair: () => unblock(object, isOutdated),
+        };
         report('notReady', { done, pod: pod.name }, isInCrashLoop(pod.object, older) ? { ...at, grace: 0 } : at);
-      } else report('missing', { done, pod: pod.name }, { since, related });
+      } else report('missing', { done, pod: pod.name }, { since, related, repair: () => ({ look: describe(set) }) });
       return;
     }
     const next = outdated.at(-1)?.name;
@@ -94,7 +107,11 @@ export default defineCheck({
     // After a rollback, the ControllerRevision is older than the change. So the last write to the spec counts, too.
     const since = later(revision?.metadata.creationTimestamp, lastWritten(metadata, 'spec'));
     if (!since) return cannotTell('the age of its revision is not known');
-    if (older(since, options.onDeleteMaxAge)) report('onDelete', { done, next }, { since, grace: 0 });
+    const repair = (): Repair => ({
+      fix: command`kubectl delete ${{ kind: 'Pod', namespace, name: next }}`,
+      warning: 'Replaces one Pod. Delete the next old Pod only after the new Pod is Ready.',
+    });
+    if (older(since, options.onDeleteMaxAge)) report('onDelete', { done, next }, { since, grace: 0, repair });
   },
 
   evidence: (set, { list }) => [
@@ -102,4 +119,17 @@ export default defineCheck({
     `${set.spec?.podManagementPolicy ?? 'OrderedReady'}, partition ${set.spec?.updateStrategy?.rollingUpdate?.partition ?? 0}`,
     ...list(Pod, { namespace: set.metadata.namespace, owner: toRef(set) }).map(formatReadiness),
   ],
+});
+
+/**
+ * The controller never replaces a Pod that is not Ready, even if its template has been corrected.
+ * https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#forced-rollback
+ */
+const unblock = (pod: Pod, isOutdated: boolean): Repair => ({
+  look: describe(pod),
+  ...(isOutdated &&
+    !isBeingDeleted(pod) && {
+      fix: command`kubectl delete ${pod}`,
+      warning: 'Replaces the Pod by a Pod of the latest revision.',
+    }),
 });

@@ -1,5 +1,19 @@
 import { Deployment, Node, PersistentVolumeClaim, Pod, ReplicaSet } from 'kubefault/resources';
-import { condition, defineCheck, excerpt, mayBeUnavailable, newestReplicaSet, type Ref, toRef } from 'kubefault/sdk';
+import {
+  condition,
+  defineCheck,
+  excerpt,
+  fieldsOfPlacement,
+  makeRoomForRollout,
+  mayBeUnavailable,
+  needSameRoom,
+  newestReplicaSet,
+  parseQuantity,
+  podSpecOf,
+  type Ref,
+  stopOldPodFirst,
+  toRef,
+} from 'kubefault/sdk';
 import { noRoom, unschedulablePod } from './facts.ts';
 
 export default defineCheck({
@@ -31,8 +45,7 @@ export default defineCheck({
     },
     noRoom: 'cannot be updated: no Pod may be unavailable, and {reason}',
   },
-  repair:
-    'kubectl patch {object} -p \'{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}\'  # stops an old Pod first',
+  repair: 'Make room for one more Pod. If the new Pod fits where an old Pod runs, set maxUnavailable to 1.',
   causedBy: {
     'scheduling/pod-unschedulable': 'owner',
     'scheduling/insufficient-resources': 'owner',
@@ -52,19 +65,30 @@ export default defineCheck({
     const newest = newestReplicaSet(sets);
     if (!newest && sets.length > 0) return cannotTell('one of its ReplicaSets has no revision');
     if (newest && sets.some(set => set !== newest && set.status?.replicas)) {
+      const isAlike = sets.every(set => !set.status?.replicas || needSameRoom(podSpecOf(set), podSpecOf(newest)));
       const failure = condition(newest, 'ReplicaFailure');
       const { message = '', lastTransitionTime: since } = failure ?? {};
       if (failure?.status === 'True' && message.includes('exceeded quota'))
         return report(
           'quota',
           { reason: excerpt(message) },
-          { since, related: [toRef(newest), ...quotasIn(message, namespace)] },
+          {
+            since,
+            related: [toRef(newest), ...quotasIn(message, namespace)],
+            fields: ['resources'],
+            repair: () => (isAlike && fitsAfterOne(message) ? stopOldPodFirst(deployment) : undefined),
+          },
         );
       const pending = unschedulablePod(list(Pod, { namespace, owner: toRef(newest) }));
-      if (pending) return report('noNode', { pod: pending.name, reason: pending.reason }, pending.at);
+      if (pending)
+        return report(
+          'noNode',
+          { pod: pending.pod.metadata.name, reason: pending.reason },
+          { ...pending.at, fields: fieldsOfPlacement, repair: reader => makeRoomForRollout(pending.pod, reader) },
+        );
     }
     const reason = options.static ? noRoom(deployment, { get, list }) : undefined;
-    if (reason) report('noRoom', { reason }, { grace: 0 });
+    if (reason) report('noRoom', { reason }, { grace: 0, repair: () => stopOldPodFirst(deployment) });
   },
 
   evidence({ spec }) {
@@ -80,3 +104,11 @@ const quotasIn = (message: string, namespace: string | undefined): readonly Ref[
     namespace,
     name,
   }));
+
+/** If a quota was lowered below its use, a new Pod does not fit even after an old Pod has gone. */
+function fitsAfterOne(message: string): boolean {
+  const [used = [], limited = []] = [/used: (\S+)/, /limited: (\S+)/].map(pattern =>
+    [...(pattern.exec(message)?.[1] ?? '').matchAll(/=([^,]+)/g)].map(([, amount = '']) => parseQuantity(amount)),
+  );
+  return used.length > 0 && used.every((amount, i) => amount !== undefined && amount <= (limited[i] ?? -1n));
+}

@@ -71,7 +71,7 @@ const waitsSince = (pod: Pod): number => Date.parse(condition(pod, 'PodScheduled
 /** The Pod that has been unschedulable for longest. Pods that are SchedulingGated or wait for spare room do not count. */
 export function unschedulablePod(pods: readonly Pod[]):
   | {
-      readonly name: string;
+      readonly pod: Pod;
       readonly reason: string;
       readonly at: { readonly since: string | undefined; readonly related: readonly Ref[] };
     }
@@ -85,5 +85,5 @@ export function unschedulablePod(pods: readonly Pod[]):
   if (!pod) return undefined;
   const { message, reason, lastTransitionTime: since } = condition(pod, 'PodScheduled') ?? {};
   const text = excerpt(message ?? reason ?? 'the scheduler reports no reason');
-  return { name: pod.metadata.name, reason: text, at: { since, related: unschedulable.slice(0, 20).map(toRef) } };
+  return { pod, reason: text, at: { since, related: unschedulable.slice(0, 20).map(toRef) } };
 }

@@ -1,5 +1,15 @@
 import { Node, Pod } from 'kubefault/resources';
-import { defineCheck, distributionOf, isControlPlaneNode, isLive, nameSome, plural, tolerates } from 'kubefault/sdk';
+import {
+  command,
+  defineCheck,
+  distributionOf,
+  isControlPlaneNode,
+  isLive,
+  nameSome,
+  plural,
+  type Repair,
+  tolerates,
+} from 'kubefault/sdk';
 
 const key = 'node-role.kubernetes.io/control-plane';
 /** Does the Node run workloads on purpose? OpenShift labels such Nodes as workers. */
@@ -21,7 +31,7 @@ export default defineCheck({
   messages: {
     untainted: 'is a control plane Node without the taint {key}, and runs {count} of ordinary workloads: {pods}',
   },
-  repair: `kubectl taint node {object.name} ${key}=:NoSchedule  # then delete the Pods, so that they move to workers`,
+  repair: 'Give the Node the taint {key}. Then replace the Pods, so that they move to workers.',
 
   examine(node, { cannotTell, list, report, settings, skip }) {
     const version = node.status?.nodeInfo?.kubeletVersion;
@@ -37,6 +47,12 @@ export default defineCheck({
         !settings.systemNamespaces.includes(pod.metadata.namespace ?? '') &&
         !(pod.spec?.tolerations ?? []).some(toleration => tolerates(toleration, taint)),
     );
-    if (pods.length > 0) report('untainted', { key, count: plural(pods.length, 'Pod'), pods: nameSome(pods, 3) });
+    if (pods.length === 0) return;
+    const repair = (): Repair => ({
+      fix: command`kubectl taint nodes ${node.metadata.name} ${key}:NoSchedule`,
+      warning: 'Keeps new Pods away from the Node. The workers need room for these Pods.',
+      advice: 'The running Pods stay on the Node until they are replaced.',
+    });
+    report('untainted', { key, count: plural(pods.length, 'Pod'), pods: nameSome(pods, 3) }, { repair });
   },
 });

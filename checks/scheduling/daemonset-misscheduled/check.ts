@@ -9,8 +9,11 @@ import {
   later,
   plural,
   podOfDaemonSet,
+  type Repair,
+  tolerate,
   toRef,
   untolerated,
+  withWarning,
 } from 'kubefault/sdk';
 
 export default defineCheck({
@@ -25,7 +28,8 @@ export default defineCheck({
   reads: [Pod, Node],
   grace: '10m',
   messages: { misplaced: 'is misscheduled on {nodes} with an untolerated taint: {taints}' },
-  repair: 'kubectl delete pod {pod} -n {object.namespace}  # or let the DaemonSet tolerate {taint}',
+  repair: 'If the Node needs the DaemonSet, let the DaemonSet tolerate {taint}. Otherwise delete Pod {pod}.',
+  fields: ['tolerations'],
 
   examine(set, { get, list, report }) {
     const { metadata, status } = set;
@@ -54,6 +58,15 @@ export default defineCheck({
       lastWritten(metadata, 'spec'),
       ...misplaced.map(({ node }) => lastWritten(node.metadata, 'spec')),
     );
-    report('misplaced', data, { since, related: misplaced.flatMap(({ node, pod }) => [toRef(node), toRef(pod)]) });
+    // Deleting the Pod could take the network or the storage from the other Pods of the Node.
+    const repair = (): Repair => ({
+      ...withWarning('Runs the DaemonSet on all Nodes with this taint.', tolerate(set, first.taints)),
+      advice: `If the Node does not need the DaemonSet, delete Pod ${data.pod} instead.`,
+    });
+    report('misplaced', data, {
+      since,
+      repair,
+      related: misplaced.flatMap(({ node, pod }) => [toRef(node), toRef(pod)]),
+    });
   },
 });

@@ -1,9 +1,12 @@
-import { Node, Pod } from 'kubefault/resources';
+import { Deployment, Node, Pod } from 'kubefault/resources';
 import {
   candidates,
   defineCheck,
   formatShortages,
+  ifSeen,
+  makeRoomForRollout,
   notWaiting,
+  ofLastSuccess,
   plural,
   toRef,
   unscheduledSince,
@@ -21,6 +24,7 @@ export default defineCheck({
   reference: 'https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#troubleshooting',
   subject: Pod,
   reads: [Node],
+  enriches: [Deployment, ...ofLastSuccess],
   grace: '2m',
   messages: {
     full: {
@@ -58,7 +62,7 @@ export default defineCheck({
     if (isKnown && largest && largest.tooSmall.length > 0) {
       const shortages = formatShortages(largest.tooSmall, 'allocatable');
       const data = { shortages, largest: largest.node.metadata.name, ...largestRequest(pod, largest.tooSmall) };
-      return report('neverFits', data, { since, repair: () => lowerRequest(pod, largest.tooSmall) });
+      return report('neverFits', data, { since, repair: reader => lowerRequest(pod, largest.tooSmall, reader) });
     }
     if (isKnown && waitsForSpareRoom(pod)) return skip('has a negative priority, and waits for spare room');
     // These Nodes have enough resources, but have an untolerated taint or have reached their Pod limit.
@@ -66,7 +70,11 @@ export default defineCheck({
     const related = all.filter(hasRoom).map(({ node }) => toRef(node));
     const [nodes, shortages] = [plural(open.length, 'Node'), formatShortages(closest.lacks, 'free')];
     const data = { nodes, closest: closest.node.metadata.name, shortages, ...largestRequest(pod, closest.lacks) };
-    report('full', data, { since, related, repair: () => lowerRequest(pod, closest.lacks) });
+    report('full', data, {
+      since,
+      related,
+      repair: reader => ifSeen(() => makeRoomForRollout(pod, reader)) ?? lowerRequest(pod, closest.lacks, reader),
+    });
   },
 
   evidence: (pod, { derive, list }) => linesOfResources(pod, derive(candidates).for(pod), list),

@@ -1,5 +1,14 @@
 import type { Pod } from 'kubefault/resources';
-import { amountsOf, type Container, input, type Repair, type Shortage, setResource } from 'kubefault/sdk';
+import {
+  amountsOf,
+  asInLastSuccess,
+  type Container,
+  ifSeen,
+  input,
+  type Repair,
+  type Shortage,
+  setResource,
+} from 'kubefault/sdk';
 
 /** The first scarce resource that a container can request, and the container that requests the most of it. */
 export function largestRequest(
@@ -14,9 +23,15 @@ export function largestRequest(
 }
 
 /** Only the team knows what its program needs, so the request is an input. No request helps if only Pod slots lack. */
-export function lowerRequest(pod: Pod, scarce: readonly Shortage[]): Repair | undefined {
+export function lowerRequest(
+  pod: Pod,
+  scarce: readonly Shortage[],
+  reader: Parameters<typeof asInLastSuccess>[3],
+): Repair | undefined {
   if (scarce.every(({ resource }) => resource === 'pods')) return undefined;
   const { resource, container } = largestRequest(pod, scarce);
+  const earlier = ifSeen(() => asInLastSuccess(pod, container, ['resources'], reader));
+  if (earlier) return earlier;
   const request = input('REQUEST');
   // The limit of a GPU or of huge pages must equal the request.
   const limit = ['cpu', 'memory', 'ephemeral-storage'].includes(resource) ? undefined : request;

@@ -1,12 +1,15 @@
 import { CronJob, Job, Node, Pod } from 'kubefault/resources';
 import {
   allowsNode,
+  changePods,
   defineCheck,
   isTaintOfCondition,
   madeByOther,
   nameSomeNodes,
+  type PodController,
   podOfDaemonSet,
   podSpecOf,
+  type Repair,
   toRef,
   untolerated,
   wantsPods,
@@ -38,7 +41,8 @@ export default defineCheck({
     },
     misses: `does not run on {nodes}, because it tolerates ${removed} and not ${current}`,
   },
-  repair: `kubectl edit {object}  # replace ${removed} with ${current}`,
+  repair: `Replace ${removed} with ${current} in the nodeSelector, the node affinity and the tolerations.`,
+  fields: ['nodeSelector', 'nodeAffinity', 'tolerations'],
 
   examine(object, { cannotTell, list, report, skip }) {
     const made = madeByOther(object);
@@ -64,8 +68,20 @@ export default defineCheck({
     if (gained.length === 0) return;
     const hasNode = nodes.some(node => suits(pod, node));
     const data = { nodes: nameSomeNodes(gained) };
-    const at = { related: gained.map(toRef) };
+    const at = { related: gained.map(toRef), repair: () => useCurrentLabel(object) };
     if (!hasNode) report('nowhere', data, at);
     else if (object.kind === 'DaemonSet') report('misses', data, at);
   },
 });
+
+/** The old toleration stays, because older Nodes can still have the old taint. */
+function useCurrentLabel(object: Pod | PodController): Repair {
+  const { affinity, nodeSelector = {}, tolerations = [] } = podSpecOf(object) ?? {};
+  const added = tolerations.flatMap(toleration => (toleration.key === removed ? { ...toleration, key: current } : []));
+  const terms = JSON.stringify(affinity?.nodeAffinity ?? {});
+  return changePods(object, {
+    nodeSelector: removed in nodeSelector ? { [removed]: null, [current]: nodeSelector[removed] } : undefined,
+    affinity: terms.includes(removed) ? { nodeAffinity: JSON.parse(terms.replaceAll(removed, current)) } : undefined,
+    tolerations: added.length > 0 ? [...tolerations, ...added] : undefined,
+  });
+}

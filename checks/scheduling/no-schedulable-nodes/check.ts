@@ -27,7 +27,7 @@ export default defineCheck({
   messages: {
     noNode: {
       text: 'has no Node',
-      repair: 'Add a Node. With kubeadm, print the join command: kubeadm token create --print-join-command',
+      repair: 'Add a Node to the cluster.',
     },
     none: 'has no schedulable Node for ordinary Pods: {reasons}',
     tooFew: 'has only {open} of {wanted} required schedulable Nodes: {reasons}',

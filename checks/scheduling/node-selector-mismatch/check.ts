@@ -1,6 +1,7 @@
 import { Node, Pod } from 'kubefault/resources';
 import { defineCheck, excerpt, notWaiting, schedulable, toRef, unscheduledSince } from 'kubefault/sdk';
 import { closestNodes, deprecatedLabels, formatTerms, lineOfNode, missingLabel, requirementsOf } from './facts.ts';
+import { repairOf } from './repair.ts';
 
 /** Labels that a cloud controller manager sets on a Node. */
 const ofCloud =
@@ -27,9 +28,10 @@ export default defineCheck({
   messages: {
     noMatch: {
       text: 'is unschedulable: 0/{nodes} Nodes match its nodeSelector and node affinity: {wishes}',
-      repair: 'kubectl edit {object}  # correct nodeSelector or nodeAffinity. Or: kubectl label nodes NODE {label}',
+      repair: 'Correct the nodeSelector or the node affinity, or give a suitable Node the label {label}.',
     },
   },
+  fields: ['nodeSelector', 'nodeAffinity'],
   causedBy: {
     'scheduling/legacy-control-plane-label': ['owner', 'same-pod'],
     'node/cloud-provider-uninitialized': 'related',
@@ -54,6 +56,7 @@ export default defineCheck({
       since: unscheduledSince(pod),
       related: near.map(({ node }) => toRef(node)),
       notCausedBy,
+      repair: reader => repairOf(pod, near, reader),
     });
   },
 

@@ -68,7 +68,7 @@ export function missingLabel(rule: Requirement | undefined): string {
 }
 
 /** A Node that does not suit a Pod, and the requirements that the Node does not meet. */
-interface Near {
+export interface Near {
   readonly node: Node;
   readonly unmet: readonly Requirement[];
 }

@@ -1,10 +1,11 @@
-import { Node, Pod } from 'kubefault/resources';
+import { Deployment, Node, Pod } from 'kubefault/resources';
 import {
   condition,
   defineCheck,
   excerpt,
   isCordoned,
   isReady,
+  makeRoomForRollout,
   notWaiting,
   plural,
   schedulable,
@@ -23,10 +24,11 @@ export default defineCheck({
     'https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#inter-pod-affinity-and-anti-affinity',
   subject: Pod,
   ignores: ['finished', 'being-deleted'],
-  enriches: [Node],
+  enriches: [Node, Deployment],
   grace: '2m',
   messages: { unsatisfied: 'is unschedulable: {rules}' },
-  repair: 'kubectl edit {object}  # lower replicas, or make the rule preferred instead of required. Or add a Node',
+  repair: 'Add a Node, lower the replicas, or make the rule preferred instead of required.',
+  fields: ['podAffinity', 'podAntiAffinity', 'topologySpreadConstraints', 'nodeSelector', 'nodeAffinity'],
   causedBy: { 'node/not-ready': 'related', 'maintenance/node-left-cordoned': 'related' },
 
   examine(pod, { cannotTell, report, skip }) {
@@ -48,6 +50,7 @@ export default defineCheck({
       { rules: rules.join(', ') },
       {
         since: unscheduledSince(pod),
+        repair: reader => makeRoomForRollout(pod, reader),
         related: ({ derive }) =>
           derive(schedulable)
             .suitableFor(pod)

@@ -1,5 +1,6 @@
 import { Event, Pod } from 'kubefault/resources';
 import {
+  command,
   defineCheck,
   eventTime,
   formatEvent,
@@ -27,6 +28,8 @@ export default defineCheck({
   },
   repair: 'Add a Node, or give the workload a PriorityClass that suits its importance.',
 
+  fields: ['priorityClassName'],
+
   examine(pod, { list, report, skip }) {
     const reason = notWaiting(pod);
     if (reason) return skip(reason);
@@ -40,6 +43,7 @@ export default defineCheck({
       { victim },
       {
         since: later(eventTime(preemption), unscheduledSince(pod)),
+        repair: () => ({ look: command`kubectl get priorityclasses` }),
         instead: () => {
           const preemptor = preemptorIn(preemption, list(Pod));
           return preemptor && ['preemptedBy', { preemptor: formatRef(preemptor), victim }];

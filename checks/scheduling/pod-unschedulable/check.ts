@@ -1,16 +1,19 @@
-import { Node, Pod } from 'kubefault/resources';
+import { Deployment, Node, Pod } from 'kubefault/resources';
 import {
   candidates,
   condition,
   defineCheck,
+  describe,
   excerpt,
   formatDuration,
+  ifSeen,
+  makeRoomForRollout,
   schedulable,
   toRef,
   unscheduledSince,
   waitsForSpareRoom,
 } from 'kubefault/sdk';
-import { formatRefusals } from './facts.ts';
+import { fieldsOf, formatRefusals } from './facts.ts';
 
 export default defineCheck({
   version: 2,
@@ -22,6 +25,7 @@ export default defineCheck({
   subject: Pod,
   ignores: ['finished', 'being-deleted'],
   reads: [Node],
+  enriches: [Deployment],
   grace: '2m',
   options: {
     gateAge: { description: 'Time limit for SchedulingGated', type: 'string', format: 'duration', default: '30m' },
@@ -34,11 +38,11 @@ export default defineCheck({
   messages: {
     unschedulable: {
       text: 'is unschedulable: {message}',
-      repair: 'Add a Node that fits the Pod, or relax the rule that the scheduler reports: kubectl edit {object}',
+      repair: 'Add a Node that fits the Pod, or relax the rule that the scheduler reports.',
     },
     failed: {
       text: 'is Pending with SchedulerError: {message}',
-      repair: 'kubectl logs -n kube-system -l component=kube-scheduler --tail=-1 | grep {pod}',
+      repair: 'Correct the error that the log of kube-scheduler has for Pod {pod}.',
     },
     gated: {
       text: 'has been SchedulingGated ({gates}) for more than {age}',
@@ -74,13 +78,19 @@ export default defineCheck({
     if (reason === 'SchedulingGated') {
       if (since && !older(since, options.gateAge)) return skip('is SchedulingGated');
       const gates = (pod.spec?.schedulingGates ?? []).map(({ name }) => name).join(', ') || 'already removed';
-      return report('gated', { gates, age: formatDuration(options.gateAge) }, { since, grace: options.gateAge });
+      return report(
+        'gated',
+        { gates, age: formatDuration(options.gateAge) },
+        { since, grace: options.gateAge, fields: ['schedulingGates'] },
+      );
     }
     const message = excerpt(scheduled.message ?? '', 300) || 'the scheduler reports no reason';
     const id = reason === 'SchedulerError' ? 'failed' : 'unschedulable';
     const data = { message, pod: pod.metadata.name };
     report(id, data, {
       since: unscheduledSince(pod),
+      fields: id === 'failed' ? [] : fieldsOf(scheduled.message ?? ''),
+      repair: reader => ifSeen(() => makeRoomForRollout(pod, reader)) ?? { look: describe(pod) },
       // These Nodes have a taint that the Pod does not tolerate, or have reached their Pod limit.
       related: ({ derive }) =>
         derive(candidates)

@@ -25,3 +25,20 @@ function reasonOf({ taints, lacks }: Candidate): string {
     reasons.join(', and ') || 'selector, taints and resources fit: check volumes, devices, host ports and other Pods'
   );
 }
+
+/** The fields that can cause a refusal, by the words of the scheduler. */
+const causes: readonly (readonly [refusal: RegExp, fields: readonly string[]])[] = [
+  [/Insufficient/, ['resources']],
+  [/node affinity|node selector/, ['nodeSelector', 'nodeAffinity', 'runtimeClassName']],
+  // Another selector can lead a Pod to tainted Nodes.
+  [/taint/, ['tolerations', 'nodeSelector', 'nodeAffinity']],
+  [/affinity rules/, ['podAffinity', 'podAntiAffinity']],
+  [/topology spread/, ['topologySpreadConstraints']],
+  [/free ports/, ['hostPort', 'hostNetwork']],
+  [/volume/i, ['persistentVolumeClaim', 'ephemeral']],
+  [/resourceclaim|allocate all claims/i, ['resourceClaims']],
+];
+
+/** The fields of a Pod template whose change can cause this message of the scheduler. */
+export const fieldsOf = (message: string): readonly string[] =>
+  causes.flatMap(([refusal, fields]) => (refusal.test(message) ? fields : []));

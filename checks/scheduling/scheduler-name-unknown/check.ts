@@ -1,5 +1,16 @@
 import { Pod } from 'kubefault/resources';
-import { condition, defineCheck, groupBy, ifSeen, latest, notWaiting, type Reader } from 'kubefault/sdk';
+import {
+  changePods,
+  condition,
+  defineCheck,
+  groupBy,
+  ifSeen,
+  latest,
+  misspelt,
+  notWaiting,
+  type Reader,
+  type Repair,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -12,7 +23,8 @@ export default defineCheck({
   ignores: ['finished', 'being-deleted'],
   grace: '2m',
   messages: { unknown: 'is Pending with schedulerName {scheduler}, and no such scheduler has processed the Pod' },
-  repair: 'kubectl edit {object}  # remove schedulerName, or start scheduler {scheduler}',
+  repair: 'Start scheduler {scheduler}, or remove schedulerName from the Pod template.',
+  fields: ['schedulerName'],
 
   examine(pod, { derive, report, settings, skip }) {
     const reason = notWaiting(pod);
@@ -24,7 +36,10 @@ export default defineCheck({
     // Some schedulers hold a group of Pods back without a condition, and schedule other Pods meanwhile.
     const lastScheduled = ifSeen(() => derive(scheduledBy).get(scheduler));
     if (Date.parse(lastScheduled ?? '') > Date.parse(since ?? '')) return;
-    report('unknown', { scheduler }, { since, path: ['spec', 'schedulerName'] });
+    // If a scheduler of that name is only down, another scheduler would ignore its queues and groups.
+    const schedulerName = misspelt(scheduler, settings.schedulers);
+    const repair = schedulerName === undefined ? undefined : (): Repair => changePods(pod, { schedulerName });
+    report('unknown', { scheduler }, { since, path: ['spec', 'schedulerName'], repair });
   },
 
   evidence: ({ spec }, { derive }) => [

@@ -12,6 +12,7 @@ import {
   untolerated,
 } from 'kubefault/sdk';
 import { blockedSince } from './facts.ts';
+import { repairOf } from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -26,7 +27,7 @@ export default defineCheck({
   messages: {
     allTainted: {
       text: 'is unschedulable: every matching Node ({suitable}) has an untolerated taint: {taints}',
-      repair: 'kubectl edit {object}  # tolerate {taint}, or remove the taint from Node {node}',
+      repair: 'Let the Pod tolerate {taint}, or remove the taint from Node {node}.',
     },
     onlyFargate: {
       text: 'is unschedulable: every matching Node belongs to Fargate, and Fargate has made no Node for the Pod',
@@ -34,6 +35,7 @@ export default defineCheck({
         'Let a Fargate profile select the Pod, then recreate the Pod. If a profile selects the Pod, read its events.',
     },
   },
+  fields: ['tolerations', 'nodeSelector', 'nodeAffinity'],
   causedBy: {
     'node/cloud-provider-uninitialized': 'related',
     'node/not-ready': 'related',
@@ -69,6 +71,11 @@ export default defineCheck({
     const taint = worker?.taints.map(formatTaint)[0] ?? 'TAINT';
     const data = { suitable: suitable.length, taints, node, taint };
     const isFargate = suitable.every(found => distributionOf(found).name === 'EKS Fargate');
-    report(isFargate ? 'onlyFargate' : 'allTainted', data, { since, related: suitable.map(toRef), notCausedBy });
+    report(isFargate ? 'onlyFargate' : 'allTainted', data, {
+      since,
+      related: suitable.map(toRef),
+      notCausedBy,
+      repair: isFargate ? undefined : reader => repairOf(pod, suitable, nodes, reader),
+    });
   },
 });

@@ -1,9 +1,11 @@
 import { PodLogSample } from 'kubefault/documents';
 import { Pod, Service } from 'kubefault/resources';
 import {
+  command,
   complaintsIn,
   defineCheck,
   excerpt,
+  fieldsOfSettings,
   isReady,
   programLacks,
   sampledLogs,
@@ -38,7 +40,8 @@ export default defineCheck({
   documents: [PodLogSample],
   enriches: [Service],
   messages: { errors: 'container {container} is ready, but logged {count} errors in 15 minutes: {line}' },
-  repair: 'kubectl logs {pod} -n {object.namespace} -c {container} --since=15m  # shows the errors',
+  repair: 'Correct the error that container {container} logs, or repair the server that the error names.',
+  fields: [...fieldsOfSettings, 'container.image', 'container.volumeMounts', 'container.securityContext'],
   causedBy: {
     ...programLacks,
     'service/no-ready-endpoints': 'related',
@@ -55,10 +58,11 @@ export default defineCheck({
       const last = errors.at(-1);
       if (!last) continue;
       const { container } = log;
-      const data = { container, count: errors.length, line: excerpt(last.text), pod: pod.metadata.name };
+      const data = { container, count: errors.length, line: excerpt(last.text) };
       report('errors', data, {
         key: container,
         since: errors[0]?.at,
+        repair: () => ({ look: command`kubectl logs ${pod} -c ${container} --since=15m` }),
         related: reader => [...servicesIn([last.text], pod, reader), ...servicesByAddressIn(last.text, reader)],
       });
     }

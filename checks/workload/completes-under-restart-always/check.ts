@@ -5,11 +5,14 @@ import {
   containersWithoutState,
   defineCheck,
   describeEnd,
+  fieldsOfSettings,
   type ProbeEvent,
   plural,
   probedContainers,
   probeEvents,
   programLacks,
+  type Repair,
+  showLastRun,
 } from 'kubefault/sdk';
 
 export default defineCheck({
@@ -26,8 +29,8 @@ export default defineCheck({
     minRestarts: { description: 'Minimum number of restarts for a finding', type: 'integer', minimum: 1, default: 3 },
   },
   messages: { completes: 'container {container} exits with code 0 (Completed), and was restarted {times}' },
-  repair:
-    'Run the container as a Job, or use a long-running command. If the image has such a command, remove command and args.',
+  repair: 'If the log shows an error, correct the error. If the program is meant to end, run the container as a Job.',
+  fields: [...fieldsOfSettings, 'container.image', 'container.volumeMounts', 'volumes'],
   causedBy: {
     ...programLacks,
   },
@@ -56,7 +59,8 @@ export default defineCheck({
       )
         continue;
       const data = { container, times: plural(restartCount, 'time') };
-      report('completes', data, { key: container, since: end.finishedAt, recurs: true });
+      const repair = (): Repair => ({ look: showLastRun(pod, container) });
+      report('completes', data, { key: container, since: end.finishedAt, recurs: true, repair });
     }
   },
 

@@ -1,7 +1,21 @@
 import { EventsOf } from 'kubefault/documents';
 import { Node, PersistentVolumeClaim, Pod, VolumeAttachment } from 'kubefault/resources';
-import { condition, defineCheck, formatEvent, oldestFirst, toRef } from 'kubefault/sdk';
+import { askKubelet, condition, defineCheck, describe, formatEvent, oldestFirst, toRef } from 'kubefault/sdk';
 import { creationOf, volumesOf, waitingSince } from './facts.ts';
+
+/** The fields that the kubelet needs to mount the volumes and to create the sandbox. */
+const ofSandbox = [
+  'volumes',
+  'volumeMounts',
+  'runtimeClassName',
+  'hostNetwork',
+  'hostUsers',
+  'sysctls',
+  'fsGroup',
+  'seccompProfile',
+];
+/** A container counts as created once its image is pulled and its postStart hook has ended. */
+const ofContainers = ['image', 'postStart'];
 
 export default defineCheck({
   version: 1,
@@ -17,12 +31,12 @@ export default defineCheck({
   messages: {
     notTakenOn: {
       text: 'is Pending on Node {node}: the kubelet has reported no container status',
-      repair: 'systemctl restart kubelet  # on Node {node}',
+      repair: 'Read the log of the kubelet on Node {node}. If the kubelet hangs, restart the kubelet.',
     },
     noSandbox: 'is stuck on Node {node}, because its volumes or its sandbox are not set up: {waiting}',
     notCreated: 'is stuck on Node {node}, because its containers are not created: {waiting}',
   },
-  repair: 'kubectl describe pod {pod} -n {object.namespace}  # the last events name the cause',
+  repair: 'Correct the cause that the last events of the Pod name.',
   causedBy: {
     'node/container-runtime-down': 'same-node',
     'network/cni-not-initialized': 'same-node',
@@ -50,19 +64,23 @@ export default defineCheck({
     if (creation === 'elsewhere') return skip('waits for a reason that has its own check');
     if (!creation) return;
     const since = waitingSince(pod);
+    
     if (creation.length === 0)
-      return report('notTakenOn', { node }, { since, related: reader => volumesOf(pod, reader) });
-    const hasSandbox = condition(pod, 'PodReadyToStartContainers')?.status !== 'False';
-    const data = { node, waiting: creation.join(', '), pod: pod.metadata.name };
-    report(hasSandbox ? 'notCreated' : 'noSandbox', data, {
-      since,
-      *related(reader) {
-        yield* volumesOf(pod, reader);
-        // The failures of this Pod can be too few for a finding, while older Pods prove the fault of the Node.
-        const events = hasSandbox ? [] : reader.read(EventsOf, toRef(pod));
-        if (events.some(({ reason }) => reason === 'FailedCreatePodSandBox')) yield { kind: 'Node', name: node };
-      },
-    });
+return report('notTakenOn', { node }, { since, related: reader => volumesOf(pod, reader), fields: ['nodeName'], repair: reader => askKubelet(pod, reader) });
+const sandbox = condition(pod, 'PodReadyToStartContainers')?.status;
+const hasSandbox = sandbox !== 'False';
+report(hasSandbox ? 'notCreated' : 'noSandbox', { node, waiting: creation.join(', ') }, {
+since,
+// A kubelet before v1.29 does not say whether the sandbox exists.
+fields: [...(sandbox === 'True' ? [] : ofSandbox), ...(hasSandbox ? ofContainers : [])],
+repair: () => ({ look: describe(pod) }),
+*related(reader) {
+yield* volumesOf(pod, reader);
+// The failures of this Pod can be too few for a finding, while older Pods prove the fault of the Node.
+const events = hasSandbox ? [] : reader.read(EventsOf, toRef(pod));
+if (events.some(({ reason }) => reason === 'FailedCreatePodSandBox')) yield { kind: 'Node', name: node };
+},
+});
   },
 
   *evidence(pod, { get, read }) {

@@ -2,12 +2,16 @@ import { PodLog } from 'kubefault/documents';
 import { Pod } from 'kubefault/resources';
 import {
   type ContainerStatus,
+  command,
   containerStatuses,
   containersWithoutState,
   crashLoopOf,
   defineCheck,
   excerpt,
+  onNode,
   prefetch,
+  type Repair,
+  showLastRun,
 } from 'kubefault/sdk';
 
 /** The program exits soon after it fails to bind the port, so only the last lines of its log count. */
@@ -26,14 +30,15 @@ export default defineCheck({
   messages: {
     inPod: {
       text: 'container {container} cannot listen, because another process of the Pod uses the port: {line}',
-      repair: 'kubectl edit {object}  # let container {container} listen on a port that no other container uses',
+      repair: 'Let container {container} listen on a port that no other container of the Pod uses.',
     },
     onNode: {
       text: 'container {container} cannot listen, because another process of Node {node} uses the port: {line}',
-      repair:
-        'ss -ltnp  # on Node {node}. Stop the process that uses the port, or give container {container} another port',
+      repair: 'Stop the process that uses the port on Node {node}, or give container {container} another port.',
     },
   },
+
+  fields: ['image', 'command', 'args', 'env', 'envFrom', 'ports', 'volumes', 'hostNetwork'],
 
   examine(pod, { cannotTell, older, read, report }) {
     const crashed = containerStatuses(pod).filter(status => {
@@ -54,7 +59,11 @@ export default defineCheck({
       if (line === undefined) continue;
       const since = (status.state?.terminated ?? status.lastState?.terminated)?.finishedAt;
       const data = { container: key.container, line: excerpt(line), node: pod.spec?.nodeName ?? 'NODE' };
-      report(pod.spec?.hostNetwork ? 'onNode' : 'inPod', data, { key: key.container, since, recurs: true });
+      const isOnNode = pod.spec?.hostNetwork === true;
+      const repair = (): Repair => ({
+        look: isOnNode ? onNode(data.node, command`ss -ltunp`) : showLastRun(pod, key.container),
+      });
+      report(isOnNode ? 'onNode' : 'inPod', data, { key: key.container, since, recurs: true, repair });
     }
   },
 

@@ -1,6 +1,7 @@
 import { Node, Pod } from 'kubefault/resources';
-import { condition, containerStatuses, containersWithoutState, defineCheck, later } from 'kubefault/sdk';
+import { condition, containerStatuses, containersWithoutState, defineCheck, later, ofLastSuccess } from 'kubefault/sdk';
 import { linesOfStart, startErrorOf } from './facts.ts';
+import { fieldsOf, repairOf } from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -11,13 +12,13 @@ export default defineCheck({
   reference: 'https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/',
   subject: Pod,
   ignores: ['finished', 'being-deleted'],
-  enriches: [Node],
+  enriches: [Node, ...ofLastSuccess],
   grace: '1m',
   messages: {
     notCreated: 'container {container} cannot be created: {problem}',
     notStarted: 'container {container} cannot be started: {problem}',
   },
-  repair: 'kubectl edit {object}  # correct the command, user, mounts or image of container {container}',
+  repair: 'Correct the command, the user, the mounts or the image of container {container}.',
   causedBy: {
     'workload/oom-killed': 'same-pod',
     'config/resource-field-ref-unknown-container': 'same-pod',
@@ -46,7 +47,17 @@ export default defineCheck({
       const since = later(condition(pod, 'ContainersReady')?.lastTransitionTime, ...done);
       // An earlier OOM kill does not explain a start error that has another cause.
       const notCausedBy = error.problem.includes('memory') ? [] : ['workload/oom-killed'];
-      report(error.message, { container, problem: error.problem }, { key: container, since, notCausedBy });
+      report(
+        error.message,
+        { container, problem: error.problem },
+        {
+          key: container,
+          since,
+          notCausedBy,
+          fields: fieldsOf(error.problem),
+          repair: reader => repairOf(pod, container, error.problem, reader),
+        },
+      );
     }
     if (containersWithoutState(pod).length > 0) return cannotTell('the state of a container is not reported');
     if (lacksConfig && !found) skip('waits for a missing ConfigMap or Secret, which has its own check');

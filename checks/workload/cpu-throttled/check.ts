@@ -1,6 +1,15 @@
 import { ContainerMetrics } from 'kubefault/documents';
 import { Node, Pod } from 'kubefault/resources';
-import { condition, defineCheck, distributionOf, ifSeen, lastingContainers } from 'kubefault/sdk';
+import {
+  condition,
+  defineCheck,
+  distributionOf,
+  ifSeen,
+  input,
+  lastingContainers,
+  type Repair,
+  setResource,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -27,7 +36,8 @@ export default defineCheck({
   messages: {
     throttled: 'container {container} is throttled by its CPU limit of {limit} in {percent} % of its CFS periods',
   },
-  repair: 'kubectl set resources {object} -c {container} --limits=cpu=VALUE  # or configure fewer threads',
+  repair: 'Raise the CPU limit of container {container}, or configure fewer threads.',
+  fields: ['container.resources.limits.cpu'],
 
   examine(pod, { cannotTell, get, options, read, report, skip }) {
     const { nodeName } = pod.spec ?? {};
@@ -53,7 +63,8 @@ export default defineCheck({
       const ratio = valueOf('container_cpu_cfs_throttled_periods_total') / periods;
       if (periods < options.minPeriods || ratio <= options.maxThrottledRatio) continue;
       const data = { container, limit: resources?.limits?.['cpu'] ?? '', percent: Math.round(ratio * 100) };
-      report('throttled', data, { key: container });
+      const repair = (): Repair => setResource(pod, container, 'cpu', { limit: input('LIMIT') });
+      report('throttled', data, { key: container, repair });
     }
   },
 });

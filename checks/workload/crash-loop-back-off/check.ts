@@ -1,14 +1,18 @@
 import { PodLog } from 'kubefault/documents';
 import { Pod } from 'kubefault/resources';
 import {
+  asInLastSuccess,
   containerStatuses,
   containersWithoutState,
   crashLoopOf,
   defineCheck,
   describeEnd,
-  hasRollout,
+  fieldsOfProgram,
+  ifSeen,
   lastLogLines,
+  ofLastSuccess,
   programLacks,
+  showLastRun,
 } from 'kubefault/sdk';
 
 /** Milliseconds. Many programs crash until the database or the Service that they need has started too. */
@@ -23,7 +27,7 @@ export default defineCheck({
   reference: 'https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#container-restarts',
   subject: Pod,
   ignores: ['finished', 'being-deleted'],
-  enriches: [PodLog],
+  enriches: [PodLog, ...ofLastSuccess],
   grace: '2m',
   options: {
     flapWindow: {
@@ -37,7 +41,8 @@ export default defineCheck({
     backOff: 'container {container} is in CrashLoopBackOff after {restarts}, last exit code {exitCode}',
     flapping: 'container {container} is between two crashes after {restarts}, last exit code {exitCode}',
   },
-  repair: 'Correct the error in the log. If the last change caused the error: kubectl rollout undo {object}',
+  repair: 'Correct the error in the log of container {container}.',
+  fields: fieldsOfProgram,
   causedBy: {
     ...programLacks,
     'workload/oom-killed': 'same-pod',
@@ -61,8 +66,17 @@ export default defineCheck({
         // The grace expires two minutes after the start of the Pod, however late the latest crash was.
         const sinceStart = Date.parse(loop.since ?? '') - Date.parse(pod.status?.startTime ?? '');
         const grace = Math.max(0, timeToStart - sinceStart) || 0;
-        const repair = hasRollout(pod) ? undefined : 'Correct the error in the log, then recreate the Pod.';
-        report(loop.message, loop.data, { key: loop.data.container, since: loop.since, recurs: true, grace, repair });
+        const { container } = loop.data;
+        report(loop.message, loop.data, {
+          key: container,
+          since: loop.since,
+          recurs: true,
+          grace,
+          repair: reader => ({
+            ...ifSeen(() => asInLastSuccess(pod, container, ['image', 'command', 'args'], reader)),
+            look: showLastRun(pod, container),
+          }),
+        });
       }
     }
     if (containersWithoutState(pod).length > 0) cannotTell('the state of a container is not reported');

@@ -1,12 +1,17 @@
 import { EventsOf } from 'kubefault/documents';
 import { CronJob, Job } from 'kubefault/resources';
 import {
+  command,
   defineCheck,
+  describe,
   excerpt,
   formatEvent,
   lastManaged,
   latest,
   longestPause,
+  patch,
+  type Ref,
+  type Repair,
   shifted,
   toRef,
   wasDueTwice,
@@ -45,11 +50,11 @@ export default defineCheck({
   messages: {
     missed: {
       text: 'has started no Job since {last}, although its schedule {schedule} has been due at least twice',
-      repair: 'kubectl describe {object}  # the events name the cause. Then correct the schedule or the Job template',
+      repair: 'Correct the cause that the events name: the schedule, startingDeadlineSeconds or the Job template.',
     },
     blocked: {
       text: 'has started no Job since {last}, because Job {job} is still active and concurrencyPolicy is Forbid',
-      repair: 'kubectl delete job {job} -n {object.namespace}  # set activeDeadlineSeconds in the Job template as well',
+      repair: 'Delete Job {job}, and set activeDeadlineSeconds in the Job template.',
     },
     suspended: {
       text: 'has been suspended since its last start at {last}',
@@ -64,11 +69,14 @@ export default defineCheck({
     'workload/sidecar-blocks-job-completion': 'related',
   },
 
-  examine({ metadata, spec, status }, { cannotTell, older, options, report, skip }) {
+  examine(cronJob, { cannotTell, older, options, report, skip }) {
+    const { metadata, spec, status } = cronJob;
     const last = status?.lastScheduleTime;
     if (spec?.suspend) {
       if (!last) return skip('is suspended, and has never started a Job');
-      return older(last, options.suspendedFor) ? report('suspended', { last }, { since: last }) : skip('is suspended');
+      return older(last, options.suspendedFor)
+        ? report('suspended', { last }, { since: last, repair: () => resume(cronJob) })
+        : skip('is suspended');
     }
     const schedule = spec?.schedule;
     const pause = longestPause(schedule);
@@ -82,11 +90,16 @@ export default defineCheck({
     const data = { last: last ?? 'its creation', schedule: excerpt(schedule, 50) };
     const since = older(from, pause) ? shifted(from, pause) : from;
     const [active] = status?.active ?? [];
-    if (spec.concurrencyPolicy !== 'Forbid' || !active) return report('missed', data, { since });
+    if (spec.concurrencyPolicy !== 'Forbid' || !active)
+      return report('missed', data, {
+        since,
+        fields: ['startingDeadlineSeconds'],
+        repair: () => ({ look: describe(cronJob) }),
+      });
     if (!older(from, options.longestRun)) return;
     const { name: job = '' } = active;
-    const related = [{ kind: 'Job', namespace: metadata.namespace ?? '', name: job }];
-    report('blocked', { ...data, job }, { since, related });
+    const blocker = { kind: 'Job', namespace: metadata.namespace ?? '', name: job };
+    report('blocked', { ...data, job }, { since, related: [blocker], repair: () => endJob(blocker) });
   },
 
   *evidence(cronJob, { get, read }) {
@@ -97,4 +110,15 @@ export default defineCheck({
     const warnings = read(EventsOf, toRef(cronJob)).filter(({ type }) => type === 'Warning');
     for (const event of warnings.slice(-3)) yield formatEvent(event);
   },
+});
+
+const resume = (cronJob: CronJob): Repair => ({
+  fix: patch(cronJob, { spec: { suspend: false } }),
+  warning: 'Can start a Job at once. Run the command only if the Jobs are still wanted.',
+});
+
+const endJob = (job: Ref): Repair => ({
+  fix: command`kubectl delete ${job}`,
+  warning: 'Ends the work of the Job, and deletes its Pods with their logs.',
+  advice: 'If activeDeadlineSeconds is set in the Job template, a Job that hangs ends by itself.',
 });

@@ -4,7 +4,9 @@ import {
   condition,
   daemonSetSuits,
   defineCheck,
+  describe,
   earliest,
+  fieldsOfUnready,
   formatReadiness,
   isInCrashLoop,
   isLeaving,
@@ -42,7 +44,7 @@ export default defineCheck({
     short: 'has no Ready Pod on {missing} of {wanted} Nodes, such as {node}',
     most: { text: 'has no Ready Pod on most of its Nodes: {missing} of {wanted}, such as {node}', severity: 'high' },
   },
-  repair: 'kubectl describe {suspect} -n {object.namespace}  # its conditions and events name the problem',
+  repair: 'Correct the problem that the conditions and the events name.',
   causedBy: {
     'control-plane/namespace-stuck-terminating': 'same-namespace',
     'workload/pod-evicted': 'predecessor',
@@ -79,11 +81,15 @@ export default defineCheck({
     const lacking = missing.filter(({ metadata }) => !pods.some(({ spec }) => spec?.nodeName === metadata.name));
     const times = [...unready.map(({ since }) => since), ...lacking.map(node => missingSince(set, pods, node))];
     const since = earliest(times.flatMap(time => time ?? []));
-    const suspect = unready[0] ? `pod/${unready[0].pod.metadata.name}` : `daemonset/${metadata.name}`;
-    const data = { missing: missing.length, wanted, node: missing[0]?.metadata.name ?? '', suspect };
+    const suspect = unready[0]?.pod ?? pods.find(pod => !pod.spec?.nodeName);
+    const data = { missing: missing.length, wanted, node: missing[0]?.metadata.name ?? '' };
     const related = [...missing.map(toRef), ...unready.map(({ pod }) => toRef(pod))];
     const at = unready.some(({ pod }) => isInCrashLoop(pod, older)) ? { grace: 0, related } : { since, related };
-    report(missing.length > wanted / 2 ? 'most' : 'short', data, at);
+    report(missing.length > wanted / 2 ? 'most' : 'short', data, {
+      ...at,
+      fields: fieldsOfUnready(suspect),
+      repair: () => ({ look: describe(suspect ?? set) }),
+    });
   },
 
   evidence: (set, { list }) =>

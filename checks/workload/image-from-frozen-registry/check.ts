@@ -1,5 +1,16 @@
 import { CronJob, Job, Pod } from 'kubefault/resources';
-import { defineCheck, excerpt, perTemplate, podSpecOf, templateLeftOut, workloads } from 'kubefault/sdk';
+import {
+  defineCheck,
+  excerpt,
+  input,
+  ownerOf,
+  perTemplate,
+  podSpecOf,
+  type Repair,
+  setImage,
+  templateLeftOut,
+  workloads,
+} from 'kubefault/sdk';
 
 /**
  * The registries that Kubernetes has left. registry.k8s.io has their images under the same names.
@@ -28,7 +39,7 @@ export default defineCheck({
   messages: {
     frozen: {
       text: 'uses image {image} in container {container}, but {registry} is frozen and gets no new images',
-      repair: 'kubectl set image {object} {container}={replacement}  # also change the manifest or the Helm values',
+      repair: 'Take the image of container {container} from a registry that is maintained.',
     },
   },
 
@@ -42,8 +53,11 @@ export default defineCheck({
       const registry = options.frozenRegistries.find(prefix => full.startsWith(`${prefix}/`));
       if (!registry) continue;
       const isFormer = formerRegistries.includes(registry);
-      const replacement = isFormer ? `registry.k8s.io${full.slice(registry.length)}` : 'IMAGE';
-      report('frozen', { container, image: excerpt(image), registry, replacement }, { key: container });
+      const replacement = isFormer ? `registry.k8s.io${full.slice(registry.length)}` : input('IMAGE');
+      // A Job would have to run again.
+      const isOfJob = object.kind === 'Job' || ownerOf(object)?.kind === 'Job';
+      const repair = isOfJob ? undefined : (): Repair => setImage(object, container, replacement);
+      report('frozen', { container, image: excerpt(image), registry }, { key: container, repair });
     }
   },
 });

@@ -1,6 +1,14 @@
 import { Pod } from 'kubefault/resources';
-import { containerStatuses, containersWithoutState, defineCheck, excerpt, ownerOf } from 'kubefault/sdk';
+import {
+  containerNamed,
+  containerStatuses,
+  containersWithoutState,
+  defineCheck,
+  excerpt,
+  ofLastSuccess,
+} from 'kubefault/sdk';
 import { problemOfPull, reasonIn } from './facts.ts';
+import { allowPull, correctImage, inject, removeImage, repairOfPull } from './repair.ts';
 
 /** These reasons alternate while the kubelet tries to pull an image. All mean the same, so they share a message. */
 const pullErrors = new Set(['ErrImagePull', 'ImagePullBackOff', 'RegistryUnavailable', 'SignatureValidationFailed']);
@@ -17,29 +25,30 @@ export default defineCheck({
   reference: 'https://kubernetes.io/docs/concepts/containers/images/',
   subject: Pod,
   ignores: ['finished', 'being-deleted'],
+  enriches: ofLastSuccess,
   grace: '2m',
   since: { condition: 'ContainersReady' },
   messages: {
     notPulled: 'image {image} of container {container} cannot be pulled: {problem}',
     notInjected: {
       text: 'container {container} still has the placeholder image auto: the injector of Istio did not change the Pod',
-      repair:
-        'kubectl delete pod {pod} -n {object.namespace}  # istiod must run, and the Pod or its namespace needs the label for injection',
+      repair: 'Start istiod, and label the Pod or its namespace for injection. Then create the Pod again.',
     },
     invalidName: {
       text: 'image {image} of container {container} is not a valid image name (InvalidImageName)',
-      repair: 'kubectl set image {object} {container}=IMAGE',
+      repair: 'Correct the name of the image of container {container}.',
     },
     neverPulled: {
       text: 'image {image} of container {container} is not on the Node, and may not be pulled (ErrImageNeverPull)',
-      repair: 'kubectl edit {object}  # set imagePullPolicy of container {container} to IfNotPresent',
+      repair: 'Load the image onto the Node, or set imagePullPolicy of container {container} to IfNotPresent.',
     },
     notInspected: {
       text: 'image {image} of container {container} is on the Node, but cannot be inspected (ImageInspectError)',
-      repair: 'crictl rmi {image}  # on Node {node}. The kubelet then pulls the image again',
+      repair: 'Remove the image from Node {node}. The kubelet then pulls the image again.',
     },
   },
-  repair: 'kubectl set image {object} {container}=IMAGE  # if the name is right, push the image to the registry',
+  repair: 'Correct the name of the image. If the name is right, push the image to the registry.',
+  fields: ['container.image'],
   causedBy: {
     'node/container-runtime-down': 'same-node',
     'workload/image-pull-secret-missing': 'same-pod',
@@ -49,24 +58,37 @@ export default defineCheck({
   },
 
   examine(pod, { cannotTell, report }) {
-    for (const { name: container = '', image: full = '(unknown)', state } of containerStatuses(pod)) {
+    for (const { name: container = '', image: reported = '(unknown)', imageID, state } of containerStatuses(pod)) {
       if (!state?.waiting) continue;
       const { reason = '', message = '' } = state.waiting;
+      // If the image of a running container is changed, the status keeps the image that has run.
+      const full = (imageID && containerNamed(pod, container)?.image) || reported;
       const [image, at] = [excerpt(full), { key: container }];
       const node = pod.spec?.nodeName ?? 'NODE';
       if (pullErrors.has(reason) && placeholder.test(full)) {
-        const repair = ownerOf(pod)
-          ? undefined
-          : 'Label the Pod or its namespace for injection, then recreate the Pod.';
-        report('notInjected', { container, pod: pod.metadata.name }, { ...at, repair });
+        report('notInjected', { container }, { ...at, repair: () => inject(pod) });
       } else if (pullErrors.has(reason)) {
-        const { problem, repair } = problemOfPull(message, full, reason);
-        const data = { container, image, node, problem };
-        report('notPulled', data, { ...at, repair });
+        const { problem, ...cause } = problemOfPull(message, full, reason);
+        report(
+          'notPulled',
+          { container, image, problem },
+          { ...at, fields: cause.fields, repair: reader => repairOfPull(pod, container, cause, reader) },
+        );
       }
-      if (reason === 'InvalidImageName') report('invalidName', { container, image }, at);
-      if (reason === 'ErrImageNeverPull') report('neverPulled', { container, image }, at);
-      if (reason === 'ImageInspectError') report('notInspected', { container, image, node }, at);
+      if (reason === 'InvalidImageName')
+        report('invalidName', { container, image }, { ...at, repair: reader => correctImage(pod, container, reader) });
+      if (reason === 'ErrImageNeverPull')
+        report(
+          'neverPulled',
+          { container, image },
+          { ...at, fields: ['container.image', 'container.imagePullPolicy'], repair: () => allowPull(pod, container) },
+        );
+      if (reason === 'ImageInspectError')
+        report(
+          'notInspected',
+          { container, image, node },
+          { ...at, fields: [], repair: () => removeImage(node, full) },
+        );
     }
     if (containersWithoutState(pod).length > 0) cannotTell('the state of a container is not reported');
   },

@@ -1,5 +1,6 @@
-import { Event, Node, Pod } from 'kubefault/resources';
+import { Event, Node, Pod, Secret } from 'kubefault/resources';
 import { containerStatuses, defineCheck, eventTimes, minorVersion, podEvents } from 'kubefault/sdk';
+import { repairOf } from './repair.ts';
 
 /** The kubelet limits its events about one Pod to one in five minutes, if there are many. */
 const repeated = '15m';
@@ -16,6 +17,7 @@ export default defineCheck({
   subject: Pod,
   ignores: ['finished', 'being-deleted'],
   reads: [Event, Node],
+  enriches: [Secret],
   messages: {
     missing: 'has imagePullSecret {secret}, which does not exist (FailedToRetrieveImagePullSecret)',
     missingForPull: {
@@ -23,8 +25,8 @@ export default defineCheck({
       severity: 'high',
     },
   },
-  repair:
-    'kubectl create secret docker-registry {secret} -n {object.namespace} --docker-server=HOST --docker-username=USER --docker-password=PASSWORD',
+  repair: 'Create Secret {secret} with the login of the registry, or correct its name in imagePullSecrets.',
+  fields: ['imagePullSecrets', 'serviceAccountName'],
 
   examine(pod, { cannotTell, derive, get, older, report, skip }) {
     const { imagePullSecrets = [], nodeName } = pod.spec ?? {};
@@ -41,7 +43,12 @@ export default defineCheck({
     const waits = statuses.some(({ state }) => pullErrors.has(state?.waiting?.reason ?? ''));
     for (const secret of secrets) {
       const found = warnings.find(({ missing }) => missing?.includes(secret));
-      if (found) report(waits ? 'missingForPull' : 'missing', { secret }, { key: secret, since: found.first });
+      if (found)
+        report(
+          waits ? 'missingForPull' : 'missing',
+          { secret },
+          { key: secret, since: found.first, repair: reader => repairOf(pod, secret, reader) },
+        );
     }
     if (warnings.length > 0) return;
     const version = get(Node, { name: nodeName ?? '' })?.status?.nodeInfo?.kubeletVersion;

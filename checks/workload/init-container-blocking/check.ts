@@ -5,9 +5,12 @@ import {
   defineCheck,
   describeEnd,
   excerpt,
+  fieldsOfProgram,
   formatDuration,
   programLacks,
   servicesNeededBy,
+  showLastRun,
+  showLog,
 } from 'kubefault/sdk';
 import { blockingInit, problemOfInit } from './facts.ts';
 
@@ -32,12 +35,13 @@ export default defineCheck({
   messages: {
     failed: {
       text: 'is stuck in Init: init container {container} ({place}) terminated with {end}',
-      repair: 'kubectl logs {pod} -n {object.namespace} -c {container} --tail=20  # shows why the container fails',
+      repair: 'Correct the error in the log of init container {container}.',
     },
     runsTooLong: 'is stuck in Init: init container {container} ({place}) has run for more than {most}',
     notStarted: 'is stuck in Init: sidecar {container} ({place}) has not started within {most}',
   },
-  repair: 'kubectl logs {pod} -n {object.namespace} -c {container} --tail=20  # shows what the container waits for',
+  repair: 'Find in the log what container {container} waits for, and repair that.',
+  fields: fieldsOfProgram.filter(field => field !== 'containers'),
   causedBy: {
     'workload/pod-evicted': 'predecessor',
     ...programLacks,
@@ -65,7 +69,6 @@ export default defineCheck({
       place: blocking.place,
       end: problem.end,
       most: formatDuration(options.maxInitDuration),
-      pod: pod.metadata.name,
     };
     const { message, since, grace } = problem;
     report(message, data, {
@@ -73,6 +76,7 @@ export default defineCheck({
       since,
       recurs: message === 'failed',
       grace,
+      repair: () => ({ look: message === 'failed' ? showLastRun(pod, container) : showLog(pod, container) }),
       related: reader => servicesNeededBy(pod, [blocking.container], reader),
     });
   },

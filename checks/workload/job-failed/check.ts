@@ -1,6 +1,16 @@
 import { PodLog } from 'kubefault/documents';
 import { Job, Pod } from 'kubefault/resources';
-import { condition, containerStatuses, defineCheck, excerpt, lastLogLines, ownerOf, toRef } from 'kubefault/sdk';
+import {
+  condition,
+  containerStatuses,
+  defineCheck,
+  excerpt,
+  lastLogLines,
+  ofLastSuccess,
+  ownerOf,
+  toRef,
+} from 'kubefault/sdk';
+import { lastFailedPod, repairOf } from './repair.ts';
 
 export default defineCheck({
   version: 2,
@@ -12,7 +22,7 @@ export default defineCheck({
   subject: Job,
   ignores: ['being-deleted'],
   reads: [Pod],
-  enriches: [PodLog],
+  enriches: [PodLog, ...ofLastSuccess],
   options: {
     window: {
       description: 'Jobs that failed longer ago do not count',
@@ -24,8 +34,7 @@ export default defineCheck({
   messages: {
     failed: {
       text: 'has failed: {reason}: {message}',
-      repair:
-        'kubectl logs job/{job} -n {object.namespace} --all-containers  # correct the error, then recreate the Job',
+      repair: 'Correct the cause of the failure. If the work is still wanted, create the Job again.',
     },
   },
   causedBy: {
@@ -56,18 +65,17 @@ export default defineCheck({
     if (isKubefault && list(Pod, { namespace: job.metadata.namespace, owner: toRef(job) }).some(hasReported))
       return skip('is a run of kubefault that has written its report');
     const message = excerpt(failed.message || 'its controller reports no message');
-    report('failed', { reason: failed.reason ?? 'unknown reason', message, job: job.metadata.name }, { since });
+    report(
+      'failed',
+      { reason: failed.reason ?? 'unknown reason', message },
+      { since, repair: reader => repairOf(job, reader) },
+    );
   },
 
   *evidence(job, { list, read }) {
     const { failed = 0, succeeded = 0 } = job.status ?? {};
     yield `${failed} failed and ${succeeded} succeeded Pods, backoffLimit ${job.spec?.backoffLimit ?? 6}`;
-    const pods = list(Pod, { namespace: job.metadata.namespace, owner: toRef(job) });
-    const [newest] = pods
-      .filter(({ status }) => status?.phase === 'Failed')
-      .toSorted(
-        (a, b) => Date.parse(b.metadata.creationTimestamp ?? '') - Date.parse(a.metadata.creationTimestamp ?? ''),
-      );
+    const newest = lastFailedPod(job, { list });
     if (newest) yield* lastLogLines(newest, { read });
   },
 });

@@ -1,5 +1,13 @@
 import { Event, Pod } from 'kubefault/resources';
-import { containerStatuses, containersWithoutState, defineCheck, eventTimes, podEvents } from 'kubefault/sdk';
+import {
+  containerStatuses,
+  containersWithoutState,
+  defineCheck,
+  describe,
+  eventTimes,
+  fieldsOfProgram,
+  podEvents,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -18,12 +26,11 @@ export default defineCheck({
     postStart: {
       text: 'container {container} is killed after each start, because its postStart hook fails (FailedPostStartHook)',
       severity: 'high',
-      repair: 'kubectl edit {object}  # correct the postStart hook of container {container}, or remove it',
+      repair: 'Correct the postStart hook of container {container}, or remove the hook.',
     },
     preStop: {
       text: 'container {container} was terminated although its preStop hook failed (FailedPreStopHook)',
-      repair:
-        'kubectl edit {object}  # let the preStop hook of container {container} succeed within terminationGracePeriodSeconds',
+      repair: 'Let the preStop hook of container {container} succeed within terminationGracePeriodSeconds.',
     },
   },
   causedBy: { 'maintenance/grace-period-too-short': 'owner' },
@@ -48,9 +55,11 @@ export default defineCheck({
       const hasRecovered = state?.running !== undefined;
       const waits = state?.waiting?.reason === 'PostStartHookError';
       const postStart = hasRecovered ? undefined : failureOf('FailedPostStartHook');
-      if (waits || postStart) report('postStart', { container }, { key: container, since: postStart?.first });
+      const at = { key: container, repair: () => ({ look: describe(pod) }) };
+      if (waits || postStart)
+        report('postStart', { container }, { ...at, since: postStart?.first, fields: fieldsOfProgram });
       const preStop = failureOf('FailedPreStopHook');
-      if (preStop) report('preStop', { container }, { key: container, since: preStop.first });
+      if (preStop) report('preStop', { container }, { ...at, since: preStop.first });
     }
   },
 

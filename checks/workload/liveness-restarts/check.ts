@@ -1,14 +1,18 @@
 import { Event, Pod } from 'kubefault/resources';
 import {
   containersWithoutState,
+  correctProbePort,
   crashLoopOf,
   defineCheck,
+  describe,
+  fieldsOfProgram,
   formatDuration,
   linesOfProbes,
   plural,
   probedContainers,
   probeEvents,
   programLacks,
+  type Repair,
 } from 'kubefault/sdk';
 import { livenessOf } from './facts.ts';
 
@@ -43,7 +47,9 @@ export default defineCheck({
       severity: 'high',
     },
   },
-  repair: 'kubectl edit {object}  # correct the liveness probe of container {container}, or raise its timeoutSeconds',
+  repair:
+    'If the program hangs, repair the program. Otherwise correct the liveness probe of container {container}, or raise its timeoutSeconds.',
+  fields: fieldsOfProgram,
   causedBy: {
     ...programLacks,
     'workload/cpu-throttled': 'same-pod',
@@ -68,7 +74,14 @@ export default defineCheck({
       if (found === 'unknown') cannotTell('the last termination of a container is not reported');
       if (typeof found !== 'object') continue;
       const data = { container: name, times: plural(found.count, 'time'), window: formatDuration(window) };
-      report(found.message, data, { key: name, since: found.since });
+      const repair = (): Repair =>
+        correctProbePort(
+          pod,
+          name,
+          'livenessProbe',
+          events.map(({ message }) => message),
+        ) ?? { look: describe(pod) };
+      report(found.message, data, { key: name, since: found.since, repair });
     }
   },
 

@@ -1,7 +1,16 @@
 import { EventsOf } from 'kubefault/documents';
 import { Pod } from 'kubefault/resources';
-import { containerStatuses, containersWithoutState, defineCheck, describeEnd, plural } from 'kubefault/sdk';
+import {
+  containerStatuses,
+  containersWithoutState,
+  defineCheck,
+  describeEnd,
+  fieldsOfSettings,
+  ofLastSuccess,
+  plural,
+} from 'kubefault/sdk';
 import { hasKnownState, memoryLimitOf, oomKillOf, refusalOf, refusalOfSandbox } from './facts.ts';
+import { moreMemory } from './repair.ts';
 
 export default defineCheck({
   version: 2,
@@ -14,6 +23,7 @@ export default defineCheck({
   subject: Pod,
   ignores: ['being-deleted'],
   documents: [EventsOf],
+  enriches: ofLastSuccess,
   options: {
     window: { description: 'An older OOM kill does not count', type: 'string', format: 'duration', default: '24h' },
   },
@@ -39,10 +49,11 @@ export default defineCheck({
     sandboxRefused: {
       text: 'was OOMKilled before any container could start: its memory limits are too low',
       severity: 'high',
-      repair: 'kubectl set resources {object} --requests=memory=VALUE --limits=memory=VALUE',
+      repair: 'Raise the memory limits of the containers. A limit without a unit counts bytes.',
     },
   },
-  repair: 'kubectl set resources {object} -c {container} --requests=memory=VALUE --limits=memory=VALUE',
+  repair: 'Raise the memory limit of container {container}, or let the program use less memory.',
+  fields: ['resources', 'container.image', ...fieldsOfSettings],
   causedBy: { 'dns/coredns-memory-undersized': 'owner', 'node/system-oom': 'same-node' },
 
   examine(pod, { cannotTell, older, options, read, report, skip }) {
@@ -58,14 +69,20 @@ export default defineCheck({
       if (found) {
         const data = { container, at: found.at ?? 'an unknown time', limit: memoryLimitOf(pod, container) };
         const message = phase === 'Failed' ? 'podFailed' : found.message;
-        report(message, data, { key: container, since: found.at, recurs: true });
+        report(message, data, {
+          key: container,
+          since: found.at,
+          recurs: true,
+          repair: reader => moreMemory(pod, container, reader),
+        });
         isKilled = true;
       } else if (phase === 'Failed' ? !hasKnownState(status) : kill === 'unknown')
         cannotTell('the termination reason of a container is not reported');
     }
     if (phase === 'Failed') return isKilled ? undefined : skip('has failed for another reason');
     if (containersWithoutState(pod).length > 0) return cannotTell('the state of a container is not reported');
-    if (refusalOfSandbox(pod, { read })) report('sandboxRefused', {});
+    if (refusalOfSandbox(pod, { read }))
+      report('sandboxRefused', {}, { fields: ['resources'], repair: reader => moreMemory(pod, undefined, reader) });
   },
 
   *evidence(pod) {

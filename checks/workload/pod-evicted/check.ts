@@ -1,5 +1,5 @@
 import { Pod } from 'kubefault/resources';
-import { defineCheck, excerpt, failedAt, ownerOf } from 'kubefault/sdk';
+import { defineCheck, describe, excerpt, failedAt, ownerOf } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -28,8 +28,8 @@ export default defineCheck({
       repair: 'Recreate the Pod with a higher request or limit of the resource that the message names.',
     },
   },
-  repair:
-    'kubectl edit {object}  # raise the request or limit of the resource that the message names, or let the Pod use less',
+  repair: 'Raise the request or the limit of the resource that the message names, or let the Pod use less.',
+  fields: ['resources', 'emptyDir'],
   causedBy: {
     'node/memory-pressure': 'same-node',
     'node/disk-pressure': 'same-node',
@@ -46,11 +46,12 @@ export default defineCheck({
     const since = failedAt(pod);
     if (!isCounted(pod)) return since ? undefined : cannotTell('does not report when it was Evicted');
     const data = { node: pod.spec?.nodeName ?? 'unknown', message: excerpt(pod.status?.message ?? 'no message') };
+    const at = { since, repair: () => ({ look: describe(pod) }) };
     const owner = ownerOf(pod);
-    if (!owner) return report('lost', data, { since });
+    if (!owner) return report('lost', data, at);
     const evicted = list(Pod, { namespace: pod.metadata.namespace, owner }).filter(isCounted).length;
     if (evicted <= options.maxEvictions) return;
-    if (evicted >= 3) report('evictedOften', { ...data, others: evicted - 1 }, { since });
-    else report('evicted', data, { since });
+    if (evicted >= 3) report('evictedOften', { ...data, others: evicted - 1 }, at);
+    else report('evicted', data, at);
   },
 });

@@ -3,12 +3,14 @@ import { Pod } from 'kubefault/resources';
 import {
   containerStatuses,
   defineCheck,
+  describe,
   describeEnd,
   excerpt,
   failedAt,
   lastLogLines,
   ownerOf,
   programLacks,
+  showLog,
 } from 'kubefault/sdk';
 
 export default defineCheck({
@@ -32,7 +34,7 @@ export default defineCheck({
   messages: {
     crashed: {
       text: 'has failed, because container {container} terminated with exit code {exitCode}',
-      repair: 'kubectl logs {object} -c {container}  # correct the error in the log, then recreate the Pod',
+      repair: 'Correct the error in the log of container {container}. Then create the Pod again.',
     },
     ended: {
       text: 'has failed: {reason}: {message}',
@@ -61,10 +63,14 @@ export default defineCheck({
     const crash = terminations.findLast(({ exitCode }) => exitCode !== 0);
     if (!reason && crash) {
       const { container, exitCode = 'unknown' } = crash;
-      return report('crashed', { container, exitCode }, { since });
+      return report('crashed', { container, exitCode }, { since, repair: () => ({ look: showLog(pod, container) }) });
     }
     const text = excerpt(message || 'the kubelet reports no message');
-    report('ended', { reason: reason ?? 'unknown reason', message: text }, { since });
+    report(
+      'ended',
+      { reason: reason ?? 'unknown reason', message: text },
+      { since, repair: () => ({ look: describe(pod) }) },
+    );
   },
 
   *evidence(pod, { read }) {

@@ -1,7 +1,10 @@
 import { Event, Pod, Service } from 'kubefault/resources';
 import {
   containersWithoutState,
+  correctProbePort,
   defineCheck,
+  describe,
+  fieldsOfProgram,
   formatDuration,
   linesOfProbes,
   plural,
@@ -32,14 +35,15 @@ export default defineCheck({
     startup: 'container {container} was killed {times} within {window}, because its startup probe failed',
     liveness: {
       text: 'container {container} is in a crash loop: it was killed {times} within {window}, because its liveness probe failed',
-      repair: 'kubectl edit {object}  # correct the liveness probe of container {container}, or add a startup probe',
+      repair: 'Correct the liveness probe of container {container}. If the program starts slowly, add a startup probe.',
     },
     startedAtLast: {
       text: 'container {container} has started now, but was killed {times} within {window}, because its startup probe failed',
       severity: 'medium',
     },
   },
-  repair: 'kubectl edit {object}  # raise failureThreshold of the startup probe of container {container}',
+  repair: 'Correct the startup probe of container {container}. If the program starts slowly, raise failureThreshold.',
+  fields: fieldsOfProgram,
   causedBy: {
     ...programLacks,
     'workload/cpu-throttled': 'same-pod',
@@ -70,6 +74,14 @@ export default defineCheck({
       report(kills.message, data, {
         key: container,
         since: kills.since,
+        repair() {
+          const probe = kills.message === 'liveness' ? 'liveness' : 'startup';
+          const failures = recent.filter(event => event.probe === probe).map(({ message }) => message);
+          // A probe that has succeeded has the right port.
+          const port =
+            kills.message === 'startedAtLast' ? undefined : correctProbePort(pod, container, `${probe}Probe`, failures);
+          return port ?? { look: describe(pod) };
+        },
         related: reader => servicesIn(commands, pod, reader),
       });
     }

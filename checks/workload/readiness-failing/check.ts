@@ -4,6 +4,7 @@ import {
   condition,
   containersWithoutState,
   defineCheck,
+  fieldsOfProgram,
   ofStandbys,
   ownerOf,
   programLacks,
@@ -11,6 +12,7 @@ import {
   unlessStandbys,
 } from 'kubefault/sdk';
 import { hasReadySibling, linesOfReadiness, runningContainers, unreadinessOf } from './facts.ts';
+import { repairOf } from './repair.ts';
 
 const grace = 180_000;
 
@@ -35,7 +37,9 @@ export default defineCheck({
       severity: 'high',
     },
   },
-  repair: 'kubectl logs {pod} -n {object.namespace} -c {container} --tail=20  # shows why the container is not ready',
+  repair:
+    'Find out why the Pod is not Ready: the events have the answer of the probe. Then correct the probe, or repair the program.',
+  fields: [...fieldsOfProgram, 'readinessGates'],
   causedBy: {
     'node/container-runtime-down': 'same-node',
     'workload/pod-evicted': 'predecessor',
@@ -62,10 +66,11 @@ export default defineCheck({
     if (owner?.kind === 'DaemonSet' && affected.length === 0 && !pod.spec?.readinessGates?.length)
       return skip('belongs to a DaemonSet, and its containers are ready: its Node is examined');
     const { name: container = '' } = affected[0] ?? containers[0]?.container ?? {};
-    const data = { problem, container, pod: pod.metadata.name };
+    const data = { problem, container };
     report('notReady', data, {
       since,
       grace: grace + allowed,
+      repair: reader => repairOf(pod, container, reader),
       unless: owner && unlessStandbys([pod], list(Pod, { namespace: pod.metadata.namespace, owner }), older),
       related: reader => servicesNeededBy(pod, affected, reader),
       hasHealthyPeer: () => hasReadySibling(pod, { get, list }),

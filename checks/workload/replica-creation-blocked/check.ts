@@ -3,15 +3,18 @@ import { Job, MutatingWebhookConfiguration, Pod, ValidatingWebhookConfiguration 
 import {
   condition,
   defineCheck,
+  describe,
   excerpt,
   linesOfRefusals,
   type PodCreator,
   podCounts,
+  type Repair,
   refusalOf,
   wantsPods,
   workloads,
 } from 'kubefault/sdk';
 import { callersOf, isSharedObstacle, obstacleIn } from './facts.ts';
+import { fieldsOf, lookAt } from './repair.ts';
 
 export default defineCheck({
   version: 2,
@@ -35,7 +38,7 @@ export default defineCheck({
   messages: {
     refused: {
       text: 'has {existing} of {wanted} Pods, and cannot create more (FailedCreate): {problem}: {refusal}',
-      repair: 'Create or allow what the error names, or change the Pod template: kubectl edit {object}',
+      repair: 'Create or allow what the error names, or change the Pod template.',
     },
     refusesMany: {
       text: 'keeps workloads from creating Pods (FailedCreate): {problem}: {refusal}',
@@ -61,7 +64,11 @@ export default defineCheck({
     const { wanted, existing } = podCounts(workload);
     const { status, reason, message = '', lastTransitionTime } = failureOf(workload) ?? {};
     if (status === 'True' && reason === 'FailedDelete')
-      return report('notDeleted', { existing, wanted, refusal: excerpt(message) }, { since: lastTransitionTime });
+      return report(
+        'notDeleted',
+        { existing, wanted, refusal: excerpt(message) },
+        { since: lastTransitionTime, repair: () => ({ look: describe(workload) }) },
+      );
     if (!wantsPods(workload)) return skip('has no desired Pods');
     if (workload.kind === 'DaemonSet' && workload.status?.desiredNumberScheduled === undefined)
       return cannotTell('its status is not written yet');
@@ -73,9 +80,11 @@ export default defineCheck({
     const { since } = refusal;
     const data = { existing, wanted, problem, refusal: excerpt(refusal.message) };
     const related = [...names, ...(webhook ? callersOf(webhook, { list }) : [])];
-    report('refused', data, { since, notCausedBy, related });
+    const repair = (): Repair => ({ look: lookAt(related[0], workload) });
+    report('refused', data, { since, notCausedBy, related, fields: fieldsOf(problem), repair });
     const [on] = related;
-    if (on && isSharedObstacle(obstacle, workload, { list })) report('refusesMany', data, { on, since, notCausedBy });
+    if (on && isSharedObstacle(obstacle, workload, { list }))
+      report('refusesMany', data, { on, since, notCausedBy, repair });
   },
 
   evidence: linesOfRefusals,

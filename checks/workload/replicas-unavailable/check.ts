@@ -1,12 +1,14 @@
 import { Deployment, Pod, ReplicaSet, ReplicationController, StatefulSet } from 'kubefault/resources';
 import {
   defineCheck,
+  describe,
+  fieldsOfUnready,
   isReady,
   livePodsOf,
   ofStandbys,
   ownerOf,
   podsNotRunning,
-  toRef,
+  type Repair,
   unlessStandbys,
 } from 'kubefault/sdk';
 import {
@@ -46,7 +48,7 @@ export default defineCheck({
     belowMinimum: { text: 'has {available} of {wanted} replicas (MinimumReplicasUnavailable)', severity: 'high' },
     none: { text: 'has 0 of {wanted} replicas available', severity: 'high' },
   },
-  repair: 'kubectl describe {suspect} -n {object.namespace}  # its conditions and events name the problem',
+  repair: 'Correct the problem that the conditions and the events name.',
   causedBy: {
     'control-plane/namespace-stuck-terminating': 'same-namespace',
     'workload/pod-evicted': 'predecessor',
@@ -85,10 +87,18 @@ export default defineCheck({
       ...(pods.length >= wanted && pods.some(isUnready) ? ['control-plane/controller-manager-inactive'] : []),
     ];
     const unless = pods.length >= needed ? unlessStandbys(pods.filter(isUnready), pods, older) : undefined;
-    const at = { grace: patience, since: unavailableSince(workload, pods), notCausedBy, unless };
     // If all Pods are Ready, some are missing. The events of the workload then name the cause.
-    const { kind, name } = toRef(pods.find(isUnready) ?? workload);
-    const data = { wanted, available, suspect: `${kind.toLowerCase()}/${name}` };
+    const suspect = pods.find(isUnready);
+    const repair = (): Repair => ({ look: describe(suspect ?? workload) });
+    const at = {
+      grace: patience,
+      since: unavailableSince(workload, pods),
+      notCausedBy,
+      unless,
+      fields: fieldsOfUnready(suspect),
+      repair,
+    };
+    const data = { wanted, available };
     if (available === 0) report('none', data, at);
     else report(isBelowMinimum(workload) ? 'belowMinimum' : 'short', data, at);
   },

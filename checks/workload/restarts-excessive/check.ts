@@ -4,10 +4,12 @@ import {
   containerStatuses,
   defineCheck,
   describeEnd,
+  fieldsOfProgram,
   formatDuration,
   isInCrashLoop,
   plural,
   programLacks,
+  showLastRun,
 } from 'kubefault/sdk';
 
 const EarlierPod = earlier(Pod);
@@ -29,7 +31,8 @@ export default defineCheck({
   messages: {
     often: 'container {container} has restarted {times} since {from}, more often than {allowed} in {window}',
   },
-  repair: 'kubectl logs {pod} -n {object.namespace} -c {container} --previous  # shows why the container terminated',
+  repair: 'Correct the error in the log of the last run of container {container}.',
+  fields: fieldsOfProgram,
   causedBy: {
     ...programLacks,
     'workload/oom-killed': 'same-pod',
@@ -56,13 +59,17 @@ export default defineCheck({
       const reportSince = (count: number, from: string): void => {
         const data = {
           container,
-          pod: name,
           times: plural(count, 'time'),
           from,
           allowed,
           window: formatDuration(window),
         };
-        report('often', data, { key: container, since: last, recurs: true });
+        report('often', data, {
+          key: container,
+          since: last,
+          recurs: true,
+          repair: () => ({ look: showLastRun(pod, container) }),
+        });
       };
       if (created && isOften(restarts, created)) {
         reportSince(restarts, created);

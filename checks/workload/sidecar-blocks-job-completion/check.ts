@@ -1,5 +1,5 @@
 import { Job, Pod } from 'kubefault/resources';
-import { defineCheck, excerpt, isLive, toRef, wantsPods } from 'kubefault/sdk';
+import { defineCheck, excerpt, isLive, showLog, toRef, wantsPods } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -39,6 +39,7 @@ export default defineCheck({
         key: pod.metadata.name,
         since: done.finishedAt,
         related: [toRef(pod)],
+        repair: () => ({ look: showLog(pod, data.running) }),
       });
     }
   },

@@ -1,5 +1,18 @@
 import { Node, Pod } from 'kubefault/resources';
-import { condition, containerStatuses, defineCheck, formatTaint, isFinished, ownerOf } from 'kubefault/sdk';
+import {
+  askKubelet,
+  command,
+  condition,
+  containerStatuses,
+  defineCheck,
+  formatTaint,
+  isBeingDeleted,
+  isFinished,
+  json,
+  ownerOf,
+  type Reader,
+  type Repair,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -14,7 +27,8 @@ export default defineCheck({
   messages: {
     notGivenUp: {
       text: 'is stuck in Terminating since {time}: {node} has not completed the deletion',
-      repair: 'systemctl restart kubelet  # on Node {host}',
+      repair:
+        'Find in the log of the kubelet on Node {host} why the Pod does not stop. If the kubelet hangs, restart the kubelet.',
     },
     heldByFinalizers: {
       text: 'is stuck in Terminating since {time}, blocked by {finalizers}',
@@ -42,11 +56,19 @@ export default defineCheck({
           finalizers: `${finalizers.length === 1 ? 'finalizer' : 'finalizers'} ${named}`,
           names: finalizers.join(','),
         },
-        { ...at, notCausedBy: ['node/heartbeat-lost', 'node/kubelet-unhealthy', 'node/container-runtime-down'] },
+        {
+          ...at,
+          repair: reader => removeFinalizers(pod, reader),
+          notCausedBy: ['node/heartbeat-lost', 'node/kubelet-unhealthy', 'node/container-runtime-down'],
+        },
       );
     } else {
       const { nodeName: host } = pod.spec ?? {};
-      report('notGivenUp', { time, node: host ? `Node ${host}` : 'the API server', host: host ?? 'NODE' }, at);
+      report(
+        'notGivenUp',
+        { time, node: host ? `Node ${host}` : 'the API server', host: host ?? 'NODE' },
+        { ...at, repair: reader => askKubelet(pod, reader) },
+      );
     }
   },
 
@@ -72,6 +94,22 @@ function hasStopped(pod: Pod): boolean {
   return (
     !pod.spec?.nodeName || isFinished(pod) || (statuses.length > 0 && statuses.every(({ state }) => state?.terminated))
   );
+}
+
+const maxPods = 20;
+
+/** Frees all Pods of the same owner that the same finalizers hold. */
+function removeFinalizers(pod: Pod, { list }: Pick<Reader<typeof Pod>, 'list'>): Repair {
+  const { namespace = '', finalizers = [] } = pod.metadata;
+  const owner = ownerOf(pod);
+  const isHeldAlike = (other: Pod): boolean =>
+    isBeingDeleted(other) && hasStopped(other) && other.metadata.finalizers?.join() === finalizers.join();
+  const held = owner ? list(Pod, { namespace, owner }).filter(isHeldAlike) : [pod];
+  const names = held.slice(0, maxPods).map(({ metadata }) => metadata.name);
+  return {
+    fix: command`kubectl patch pod ${names} -n ${namespace} --type=merge -p ${json({ metadata: { finalizers: null } })}`,
+    warning: `Skips the clean-up of ${finalizers.join(', ')}. Run the command only if that controller is gone for good.`,
+  };
 }
 
 const taintsOf = (node: Node): string => (node.spec?.taints ?? []).map(formatTaint).join(', ') || 'none';
