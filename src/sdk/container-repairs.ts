@@ -91,9 +91,9 @@ export function correctProbePort(
   if (!action || ports.some(({ name, containerPort }) => wrong === name || wrong === containerPort)) return undefined;
   const [only, second] = ports.filter(({ protocol = 'TCP' }) => protocol === 'TCP');
   const names = ports.flatMap(({ name }) => name ?? []);
+  const isAlwaysRefused = failures.length > 0 && failures.every(text => text.includes('connection refused'));
   // Another container can answer the probe, such as the proxy of a service mesh.
-  const isRefused = lastingContainers(pod.spec).length === 1 && failures.some(text => /connection refused/.test(text));
-  const isWrong = typeof wrong === 'string' || isRefused;
+  const isWrong = typeof wrong === 'string' || (isAlwaysRefused && lastingContainers(pod.spec).length === 1);
   const similar = typeof wrong === 'string' ? misspelt(wrong, names) : undefined;
   const port = similar ?? (isWrong && !second ? only?.containerPort : undefined);
   if (port === undefined) return undefined;

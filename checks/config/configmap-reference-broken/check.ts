@@ -9,7 +9,6 @@ import {
   livePodsOf,
   type PodSpec,
   podSpecOf,
-  type Reader,
   type Repair,
   wantsPods,
   workloads,
@@ -83,7 +82,7 @@ export default defineCheck({
       const data = { configMap, key: key ?? '', places: references.map(({ place }) => place).join(', ') };
       const since = pod && !started ? condition(pod, 'ContainersReady')?.lastTransitionTime : undefined;
       const notCausedBy = configMap === 'kube-root-ca.crt' ? [] : ['access/root-ca-configmap-missing'];
-      const repair = (reader: Reader<typeof ConfigMap>): Repair | undefined =>
+      const repair = (reader: Parameters<typeof repairOf>[2]): Repair | undefined =>
         repairOf(object, { name: configMap, key }, reader);
       const at = { key: id, since, related: [{ kind: 'ConfigMap', namespace, name: configMap }], notCausedBy, repair };
       if (key === undefined) report(later ? 'missingAtNextStart' : 'missing', data, at);

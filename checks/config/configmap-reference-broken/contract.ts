@@ -87,6 +87,8 @@ export default defineContract(check, {
       { on: 'Deployment configmap-deleted-under-pod/cart', message: 'missingAtNextStart' },
     ],
     'fail-volume-after-reboot': [{ on: 'Pod shop/cart-1', message: 'missing' }],
+    'fail-name-misspelt': [{ on: 'Pod shop/cart-1', message: 'missing' }],
+    'fail-addon-of-kubeadm': [{ on: 'Pod kube-system/coredns-1', message: 'missing' }],
   },
   notApplicable: [
     'na-finished-pod',

@@ -114,6 +114,8 @@ export default defineContract(check, {
       { on: pod, message: 'namedUnharmed' },
       { on: pod, message: 'namedUnharmed' },
     ],
+    'fail-argument-misspelt': [{ on: 'Deployment shop/cart', message: 'namedUnharmed' }],
+    'fail-variable-misspelt': [{ on: 'Deployment shop/cart', message: 'namedUnharmed' }],
   },
   notApplicable: [
     'na-old-replica-set',

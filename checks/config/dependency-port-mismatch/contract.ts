@@ -27,6 +27,7 @@ export default defineContract(check, {
       { on, message: 'unserved' },
       { on, message: 'unserved' },
     ],
+    'fail-target-port-in-argument': [{ on: 'Pod shop/cart-1', message: 'unserved' }],
   },
   notApplicable: ['na-finished'],
   inconclusive: ['inconclusive-no-container'],

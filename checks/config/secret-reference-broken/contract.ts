@@ -50,6 +50,8 @@ export default defineContract(check, {
       },
       { on: pod, message: 'keyMissing' },
     ],
+    'fail-name-misspelt': [{ on: 'Pod shop/cart-1', message: 'missing' }],
+    'fail-key-misspelt': [{ on: 'Pod shop/cart-1', message: 'keyMissing' }],
   },
   notApplicable: ['na-finished', 'na-deleted', 'na-on-no-node'],
   healthyWithout: {

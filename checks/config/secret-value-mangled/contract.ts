@@ -25,6 +25,8 @@ export default defineContract(check, {
         text: 'has a value that is base64-encoded twice in key password, which Pod cart-1 uses as an environment variable',
       },
     ],
+    'fail-used-by-deployment': [{ on: 'Secret shop/db', message: 'lineBreak' }],
+    'fail-immutable': [{ on: 'Secret shop/db', message: 'lineBreak' }],
   },
   notApplicable: ['na-file'],
   healthyWithout: {

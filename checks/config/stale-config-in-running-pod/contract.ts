@@ -25,6 +25,7 @@ export default defineContract(check, {
     'fail-all-variables': [{ on, message: 'stale' }],
     'fail-single-file': [{ on, message: 'stale' }],
     'fail-sub-path-expr': [{ on, message: 'stale' }],
+    'fail-pod-of-deployment': [{ on: 'Pod shop/cart-1', message: 'stale' }],
   },
   notApplicable: ['na-checksum', 'na-kube-system', 'na-finished', 'na-being-deleted'],
   inconclusive: ['inconclusive-changed-just-now', 'inconclusive-no-managed-fields'],

@@ -37,6 +37,7 @@ export default defineContract(check, {
       { on, message: 'undefined' },
       { on, message: 'undefined' },
     ],
+    'fail-misspelt': [{ on: 'Deployment shop/cart', message: 'undefined' }],
   },
   notApplicable: ['na-being-deleted', 'na-deployment-at-zero'],
   inconclusive: ['inconclusive-secret', 'inconclusive-no-container'],

@@ -54,7 +54,8 @@ function repairOf(
   const deployed = revisions.flatMap(({ metadata: { labels = {} } }) =>
     labels['status'] === 'deployed' ? Number(labels['version']) || [] : [],
   );
-  if (deployed.length === 0) return { look };
+  // A failed revision blocks nothing, and its Pods may work.
+  if (status === 'failed' || deployed.length === 0) return { look };
   const revision = Math.max(...deployed);
   return {
     look,

@@ -19,6 +19,7 @@ export default defineContract(check, {
       },
     ],
     'fail-uninstalling': [{ on: 'Secret shop/sh.helm.release.v1.web.v2', message: 'pending' }],
+    'fail-upgrade-interrupted': [{ on: 'Secret shop/sh.helm.release.v1.cart.v2', message: 'pending' }],
   },
   notApplicable: ['na-other-secret'],
   inconclusive: ['inconclusive-just-now', 'inconclusive-no-time-in-labels'],

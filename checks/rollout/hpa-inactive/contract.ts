@@ -42,6 +42,9 @@ export default defineContract(check, {
     'fail-autoscaler-target-typo': [
       { on: 'HorizontalPodAutoscaler autoscaler-target-typo/cart', message: 'cannotScale' },
     ],
+    'fail-request-missing': [{ on: 'HorizontalPodAutoscaler shop/cart', message: 'inactive' }],
+    'fail-target-misspelt': [{ on: 'HorizontalPodAutoscaler shop/cart', message: 'cannotScale' }],
+    'fail-target-is-custom-resource': [{ on: 'HorizontalPodAutoscaler shop/cart', message: 'cannotScale' }],
   },
   notApplicable: ['na-deleted'],
   inconclusive: [

@@ -69,6 +69,8 @@ export default defineContract(check, {
     'fail-node-says-nothing': [{ on, message: 'full' }],
     'fail-request-too-large': [{ on: 'Deployment request-too-large/report', message: 'neverFits' }],
     'fail-negative-priority-never-fits': [{ on: 'Pod shop/filler-1', message: 'neverFits' }],
+    'fail-old-pod-in-the-way': [{ on: 'Pod shop/cart-2b-x', message: 'full' }],
+    'fail-new-pod-larger-than-old': [{ on: 'Pod shop/cart-2b-x', message: 'full' }],
   },
   notApplicable: [
     'na-scheduled',

@@ -1,5 +1,5 @@
 import { Node, Pod } from 'kubefault/resources';
-import { changePods, command, input, isLive, misspelt, type Reader, type Repair } from 'kubefault/sdk';
+import { allowsNode, changePods, command, input, isLive, misspelt, type Reader, type Repair } from 'kubefault/sdk';
 import { missingLabel, type Near, requirementsOf } from './facts.ts';
 
 type Evidence = Pick<Reader<typeof Node | typeof Pod>, 'list'>;
@@ -12,7 +12,7 @@ const isOfPlatform = (key: string): boolean =>
 export function repairOf(pod: Pod, near: readonly Near[], evidence: Evidence): Repair {
   const [rule, second] = near[0]?.unmet ?? [];
   const look = command`kubectl get nodes --show-labels`;
-  if (!rule || second || rule.isField || !['In', 'Exists'].includes(rule.operator)) return { look };
+  if (!rule || second || rule.isField || rule.operator !== 'In') return { look };
   const known = restoreLabel(pod, rule, near, evidence) ?? correctSpelling(pod, rule, evidence);
   if (known || isOfPlatform(rule.key)) return known ?? { look };
   return { look, fix: command`kubectl label nodes ${input('NODE')} ${missingLabel(rule)}` };
@@ -47,6 +47,14 @@ function correctSpelling(pod: Pod, { key, values }: Requirement, { list }: Evide
   const similar = /\d/.test(value) ? undefined : misspelt(value, existing);
   const rightValue = existing.includes(value) ? value : similar;
   if (rightValue === undefined) return undefined;
+  // The Node with the label must also meet the other requirements.
+  const wouldSuit = (node: Node): boolean =>
+    node.metadata.labels?.[rightKey] === rightValue &&
+    allowsNode(pod, {
+      ...node,
+      metadata: { name: node.metadata.name, labels: { ...node.metadata.labels, [key]: value } },
+    });
+  if (!list(Node).some(wouldSuit)) return undefined;
   const advice = `Nodes have the label ${rightKey}=${rightValue}.`;
   const { nodeSelector = {}, affinity } = pod.spec ?? {};
   if (nodeSelector[key] === value)

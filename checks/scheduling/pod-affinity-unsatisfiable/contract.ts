@@ -21,6 +21,8 @@ export default defineContract(check, {
     'fail-topology-spread': [
       { on, message: 'unsatisfied', text: 'is unschedulable: its topology spread constraints exclude 1 Node' },
     ],
+    'fail-old-pod-in-the-way': [{ on: 'Pod shop/cart-2b-x', message: 'unsatisfied' }],
+    'fail-old-pod-on-cordoned-node': [{ on: 'Pod shop/cart-2b-x', message: 'unsatisfied' }],
   },
   notApplicable: ['na-no-scheduler', 'na-has-node', 'na-being-deleted', 'na-waits-for-spare-room'],
   inconclusive: ['inconclusive-within-grace', 'inconclusive-no-message'],

@@ -38,6 +38,7 @@ export default defineContract(check, {
     'fail-no-volume-fits': [{ on: 'Deployment no-volume-fits/db', message: 'unschedulable' }],
     'fail-all-workers-tainted': [{ on: 'Deployment all-workers-tainted/search', message: 'unschedulable' }],
     'fail-negative-priority-without-claim': [{ on: 'Pod shop/filler-1', message: 'unschedulable' }],
+    'fail-old-pod-has-host-port': [{ on: 'Pod shop/cart-2b-x', message: 'unschedulable' }],
   },
   notApplicable: [
     'na-scheduled',

@@ -16,6 +16,7 @@ export default defineContract(check, {
     'fail-scheduler-removed': [
       { on, message: 'unknown', evidence: ['gpu-scheduler last scheduled a Pod at 2026-01-01T11:00:00Z'] },
     ],
+    'fail-misspelt': [{ on: 'Pod shop/cart-1', message: 'unknown' }],
   },
   notApplicable: ['na-default-scheduler', 'na-known-scheduler', 'na-scheduled', 'na-being-deleted'],
   inconclusive: ['inconclusive-created-just-now'],

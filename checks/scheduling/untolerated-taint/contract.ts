@@ -23,6 +23,8 @@ export default defineContract(check, {
     'fail-time-added': [{ on: 'Pod shop/web-1', message: 'allTainted' }],
     'fail-all-workers-tainted': [{ on: 'Deployment all-workers-tainted/search', message: 'allTainted' }],
     'fail-no-fargate-profile': [{ on: 'Pod shop/web-1', message: 'onlyFargate' }],
+    'fail-node-tainted-later': [{ on: 'Pod shop/cart-2b-x', message: 'allTainted' }],
+    'fail-toleration-forgotten': [{ on: 'Pod shop/cart-2b-x', message: 'allTainted' }],
   },
   notApplicable: ['na-pod-alone', 'na-scheduled', 'na-no-matching-node', 'na-deleted', 'na-scheduling-gate'],
   inconclusive: ['inconclusive-within-grace'],

@@ -64,23 +64,36 @@ export default defineCheck({
     if (creation === 'elsewhere') return skip('waits for a reason that has its own check');
     if (!creation) return;
     const since = waitingSince(pod);
-    
+
     if (creation.length === 0)
-return report('notTakenOn', { node }, { since, related: reader => volumesOf(pod, reader), fields: ['nodeName'], repair: reader => askKubelet(pod, reader) });
-const sandbox = condition(pod, 'PodReadyToStartContainers')?.status;
-const hasSandbox = sandbox !== 'False';
-report(hasSandbox ? 'notCreated' : 'noSandbox', { node, waiting: creation.join(', ') }, {
-since,
-// A kubelet before v1.29 does not say whether the sandbox exists.
-fields: [...(sandbox === 'True' ? [] : ofSandbox), ...(hasSandbox ? ofContainers : [])],
-repair: () => ({ look: describe(pod) }),
-*related(reader) {
-yield* volumesOf(pod, reader);
-// The failures of this Pod can be too few for a finding, while older Pods prove the fault of the Node.
-const events = hasSandbox ? [] : reader.read(EventsOf, toRef(pod));
-if (events.some(({ reason }) => reason === 'FailedCreatePodSandBox')) yield { kind: 'Node', name: node };
-},
-});
+      return report(
+        'notTakenOn',
+        { node },
+        {
+          since,
+          related: reader => volumesOf(pod, reader),
+          fields: ['nodeName'],
+          repair: reader => askKubelet(pod, reader),
+        },
+      );
+    const sandbox = condition(pod, 'PodReadyToStartContainers')?.status;
+    const hasSandbox = sandbox !== 'False';
+    report(
+      hasSandbox ? 'notCreated' : 'noSandbox',
+      { node, waiting: creation.join(', ') },
+      {
+        since,
+        // A kubelet before v1.29 does not say whether the sandbox exists.
+        fields: [...(sandbox === 'True' ? [] : ofSandbox), ...(hasSandbox ? ofContainers : [])],
+        repair: () => ({ look: describe(pod) }),
+        *related(reader) {
+          yield* volumesOf(pod, reader);
+          // The failures of this Pod can be too few for a finding, while older Pods prove the fault of the Node.
+          const events = hasSandbox ? [] : reader.read(EventsOf, toRef(pod));
+          if (events.some(({ reason }) => reason === 'FailedCreatePodSandBox')) yield { kind: 'Node', name: node };
+        },
+      },
+    );
   },
 
   *evidence(pod, { get, read }) {

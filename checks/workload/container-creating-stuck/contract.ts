@@ -65,6 +65,7 @@ export default defineContract(check, {
     'fail-volume-not-attached': [{ on: 'StatefulSet shop/db', message: 'noSandbox' }],
     'fail-configmap-deleted': [{ on: 'Deployment configmap-deleted/cart', message: 'noSandbox' }],
     'fail-pods-on-lost-node': [{ on: 'Pod pods-on-lost-node/batch', message: 'notTakenOn' }],
+    'fail-kubelet-ignores-pod': [{ on: 'Pod shop/cart-1', message: 'notTakenOn' }],
   },
   notApplicable: [
     'na-deleted',

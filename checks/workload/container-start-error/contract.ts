@@ -64,6 +64,8 @@ export default defineContract(check, {
     ],
     'fail-hook-before-create': [{ on, message: 'notCreated' }],
     'fail-sidecar-after-initialized': [{ on, message: 'notStarted' }],
+    'fail-cron-job-changed': [{ on: 'Pod shop/report-29454420-b', message: 'notStarted' }],
+    'fail-runtime-timed-out': [{ on: 'Pod shop/cart-1', message: 'notCreated' }],
   },
   notApplicable: [
     'na-deleted',

@@ -35,6 +35,8 @@ export default defineContract(check, {
       },
     ],
     'fail-terminated-for-a-moment': [{ on: 'Pod shop/cart-1', message: 'flapping' }],
+    'fail-cron-job-changed': [{ on: 'Pod shop/report-29454420-b', message: 'backOff' }],
+    'fail-cron-job-changed-again': [{ on: 'Pod shop/report-29454420-b', message: 'backOff' }],
   },
   notApplicable: ['na-finished', 'na-deleted'],
   inconclusive: [

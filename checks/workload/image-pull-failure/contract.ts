@@ -109,6 +109,10 @@ export default defineContract(check, {
         text: 'image registry.example.com/shop/certificates:2 of container web cannot be pulled: pull QPS exceeded',
       },
     ],
+    'fail-cron-job-changed': [{ on: 'Pod shop/report-29454420-b', message: 'notPulled' }],
+    'fail-image-of-running-pod-changed': [{ on: 'Pod shop/cart-1', message: 'notPulled' }],
+    'fail-name-misspelt': [{ on: 'Pod shop/cart-1', message: 'notPulled' }],
+    'fail-capitals-in-name': [{ on: 'Pod shop/cart-1', message: 'invalidName' }],
   },
   notApplicable: ['na-deleted', 'na-finished'],
   inconclusive: [

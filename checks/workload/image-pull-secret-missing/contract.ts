@@ -33,6 +33,7 @@ export default defineContract(check, {
     'fail-one-of-two': [{ on, message: 'missing' }],
     'fail-event-without-time': [{ on, message: 'missing' }],
     'fail-err-image-pull': [{ on, message: 'missingForPull' }],
+    'fail-name-misspelt': [{ on: 'Pod shop/cart-1', message: 'missing' }],
   },
   notApplicable: ['na-not-scheduled', 'na-being-deleted', 'na-finished'],
   inconclusive: [

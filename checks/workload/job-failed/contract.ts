@@ -22,6 +22,7 @@ export default defineContract(check, {
       { on: 'CronJob shop/db', message: 'failed' },
       { on: 'Database shop/db', message: 'failed' },
     ],
+    'fail-cron-job-changed': [{ on: 'Job shop/report-29454420', message: 'failed' }],
   },
   notApplicable: ['na-night-blocked', 'na-night-could-not-tell', 'na-being-deleted'],
   healthyWithout: {

@@ -79,7 +79,7 @@ export default defineCheck({
           pod,
           name,
           'livenessProbe',
-          events.map(({ message }) => message),
+          events.flatMap(({ about, message }) => (about === 'failure' ? message : [])),
         ) ?? { look: describe(pod) };
       report(found.message, data, { key: name, since: found.since, repair });
     }

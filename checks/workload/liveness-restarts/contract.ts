@@ -86,6 +86,8 @@ export default defineContract(check, {
     'fail-liveness-failed-once': [{ on: 'Deployment liveness-failed-once/cart', message: 'killed' }],
     'fail-event-without-time': [{ on, message: 'failing' }],
     'fail-sigkill-not-recorded': [{ on, message: 'killed' }],
+    'fail-wrong-port': [{ on: 'Pod shop/cart-1', message: 'killed' }],
+    'fail-undeclared-port-answers': [{ on: 'Pod shop/cart-1', message: 'killed' }],
   },
   notApplicable: ['na-deleted', 'na-finished', 'na-no-liveness-probe'],
   inconclusive: ['inconclusive-end-not-recorded', 'inconclusive-no-status-of-container'],

@@ -87,6 +87,7 @@ export default defineContract(check, {
     'fail-start-being-refused': [{ on, message: 'refused' }],
     'fail-sandbox-refused': [{ on, message: 'sandboxRefused' }],
     'fail-memory-limit-too-low': [{ on: 'Deployment memory-limit-too-low/cart', message: 'down' }],
+    'fail-cron-job-changed': [{ on: 'Pod shop/report-29454420-b', message: 'down' }],
   },
   notApplicable: ['na-deleted', 'na-failed-otherwise', 'na-failed-days-ago', 'na-succeeded'],
   inconclusive: [

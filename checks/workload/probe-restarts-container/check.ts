@@ -76,11 +76,10 @@ export default defineCheck({
         since: kills.since,
         repair() {
           const probe = kills.message === 'liveness' ? 'liveness' : 'startup';
-          const failures = recent.filter(event => event.probe === probe).map(({ message }) => message);
-          // A probe that has succeeded has the right port.
-          const port =
-            kills.message === 'startedAtLast' ? undefined : correctProbePort(pod, container, `${probe}Probe`, failures);
-          return port ?? { look: describe(pod) };
+          // A program that starts slowly also refuses connections. So only the failures of a liveness probe count.
+          const failures = recent.filter(event => event.probe === 'liveness' && event.about === 'failure');
+          const messages = probe === 'liveness' ? failures.map(({ message }) => message) : [];
+          return correctProbePort(pod, container, `${probe}Probe`, messages) ?? { look: describe(pod) };
         },
         related: reader => servicesIn(commands, pod, reader),
       });

@@ -57,6 +57,7 @@ export default defineContract(check, {
     'fail-static-pod': [{ on: 'Pod shop/kube-apiserver-cp', message: 'startup' }],
     'fail-liveness-asks-backend': [{ on: 'Deployment liveness-asks-backend/cart', message: 'liveness' }],
     'fail-starts-too-slowly': [{ on: 'Deployment starts-too-slowly/cart', message: 'startup' }],
+    'fail-port-name-misspelt': [{ on: 'Pod shop/cart-1', message: 'startup' }],
   },
   notApplicable: ['na-deleted', 'na-finished', 'na-no-probe'],
   inconclusive: ['inconclusive-waiting-without-reason'],

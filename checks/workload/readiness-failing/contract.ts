@@ -49,6 +49,7 @@ export default defineContract(check, {
     'fail-waits-for-service': [{ on, message: 'noneReady' }],
     'fail-initial-delay-over': [{ on, message: 'noneReady' }],
     'fail-readiness-path-gone': [{ on: 'Deployment readiness-path-gone/cart', message: 'noneReady' }],
+    'fail-wrong-port': [{ on: 'Pod shop/cart-1', message: 'noneReady' }],
   },
   notApplicable: [
     'na-deleted',

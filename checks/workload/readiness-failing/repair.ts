@@ -59,7 +59,5 @@ export function repairOf(
   if (wasReady(pod, container)) return replaceBroken(pod, container, reader) ?? { look };
   const events = ifSeen(() => reader.read(EventsOf, toRef(pod))) ?? [];
   const failures = events.flatMap(({ message = '' }) => (message.startsWith('Readiness probe') ? message : []));
-  // Before the start of a program, even the right port refuses connections.
-  const isAlwaysRefused = failures.every(message => message.includes('connection refused'));
-  return correctProbePort(pod, container, 'readinessProbe', isAlwaysRefused ? failures : []) ?? { look };
+  return correctProbePort(pod, container, 'readinessProbe', failures) ?? { look };
 }

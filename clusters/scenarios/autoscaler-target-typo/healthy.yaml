@@ -2,7 +2,8 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: { name: cart }
 spec:
-  replicas: 1
+  # The cluster has no metrics API, and an autoscaler reads no metrics for a target without replicas.
+  replicas: 0
   selector: { matchLabels: { app: cart } }
   template:
     metadata: { labels: { app: cart } }

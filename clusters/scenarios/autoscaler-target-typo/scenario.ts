@@ -5,4 +5,5 @@ export default defineScenario({
   fails: {
     'rollout/hpa-inactive': [{ on: 'HorizontalPodAutoscaler autoscaler-target-typo/cart', message: 'cannotScale' }],
   },
+  works: ({ kubectl }) => kubectl(['wait', 'hpa/cart', '--for=condition=AbleToScale', '--timeout=30s']),
 });

@@ -5,4 +5,5 @@ export default defineScenario({
   fails: {
     'config/dependency-port-mismatch': [{ on: 'Deployment client-port-typo/cart', message: 'unserved' }],
   },
+  works: async ({ kubectl }) => (await kubectl(['logs', 'deployment/cart', '--tail=1'])).trim() === 'ok',
 });

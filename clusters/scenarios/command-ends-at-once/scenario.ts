@@ -3,7 +3,7 @@ import { defineScenario } from 'kubefault/testing';
 const on = 'Deployment command-ends-at-once/report';
 
 export default defineScenario({
-  title: 'A Deployment runs a command that exits at once',
+  title: 'A Deployment is given a command that exits at once',
   fails: {
     'workload/completes-under-restart-always': [{ on, message: 'completes' }],
     'workload/crash-loop-back-off': [{ on, message: ['backOff', 'flapping'] }],

@@ -9,4 +9,6 @@ export default defineScenario({
     await kubectl(['rollout', 'restart', 'deployment/cart']);
     await kubectl(['rollout', 'status', 'deployment/cart', '--timeout=120s']);
   },
+  works: async ({ kubectl }) =>
+    (await kubectl(['exec', 'deployment/cart', '--', 'sh', '-c', 'echo "[$GREETING]"'])).trim() === '[goodbye]',
 });

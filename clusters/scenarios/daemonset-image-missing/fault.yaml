@@ -9,7 +9,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: agent
-          image: busybox:1.35.99
+          image: localhost:1/busybox:1.35.99
           imagePullPolicy: IfNotPresent
           command: [httpd, -f, -p, '8080']
           ports: [{ name: http, containerPort: 8080 }]

@@ -9,4 +9,5 @@ export default defineScenario({
   fault: ({ kubectl }) => kubectl(['delete', 'pod', 'backup', '--wait=false']),
   repair: ({ kubectl }) =>
     kubectl(['patch', 'pod', 'backup', '--type=json', '-p', '[{"op":"remove","path":"/metadata/finalizers"}]']),
+  works: async ({ kubectl }) => (await kubectl(['get', 'pods', '-o', 'name'])).trim() === '',
 });

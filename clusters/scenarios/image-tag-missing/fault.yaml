@@ -11,7 +11,7 @@ spec:
       terminationGracePeriodSeconds: 1
       containers:
         - name: cart
-          image: busybox:1.35.99
+          image: localhost:1/busybox:1.35.99
           imagePullPolicy: IfNotPresent
           command: [httpd, -f, -p, '8080']
           ports: [{ name: http, containerPort: 8080 }]

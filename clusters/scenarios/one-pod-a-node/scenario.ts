@@ -5,4 +5,8 @@ export default defineScenario({
   fails: {
     'rollout/surge-blocked': [{ on: 'Deployment one-pod-a-node/cart', message: 'noRoom' }],
   },
+  works: async ({ kubectl }) => {
+    await kubectl(['rollout', 'restart', 'deployment/cart']);
+    await kubectl(['rollout', 'status', 'deployment/cart', '--timeout=100s']);
+  },
 });

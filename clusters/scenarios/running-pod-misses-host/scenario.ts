@@ -7,4 +7,5 @@ export default defineScenario({
       { on: 'Deployment running-pod-misses-host/cart', message: ['namedUnharmed', 'unresolved'] },
     ],
   },
+  works: async ({ kubectl }) => (await kubectl(['logs', 'deployment/cart', '--tail=1'])).trim() === 'ok',
 });

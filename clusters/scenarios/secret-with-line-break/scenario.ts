@@ -6,4 +6,6 @@ export default defineScenario({
     'config/secret-value-mangled': [{ on: 'Secret secret-with-line-break/db', message: 'lineBreak' }],
   },
   allow: ['secrets'],
+  works: async ({ kubectl }) =>
+    (await kubectl(['exec', 'deployment/cart', '--', 'sh', '-c', 'echo "[$DB_PASSWORD]"'])).trim() === '[open sesame]',
 });

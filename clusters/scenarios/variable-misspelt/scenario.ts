@@ -5,4 +5,5 @@ export default defineScenario({
   fails: {
     'config/unresolved-variable-reference': [{ on: 'Deployment variable-misspelt/cart', message: 'undefined' }],
   },
+  works: async ({ kubectl }) => (await kubectl(['logs', 'deployment/cart', '--tail=1'])).trim() === 'hello',
 });

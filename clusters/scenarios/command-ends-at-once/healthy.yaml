@@ -1,17 +1,16 @@
 apiVersion: apps/v1
 kind: Deployment
-metadata: { name: db }
+metadata: { name: report }
 spec:
   replicas: 1
-  selector: { matchLabels: { app: db } }
+  selector: { matchLabels: { app: report } }
   template:
-    metadata: { labels: { app: db } }
+    metadata: { labels: { app: report } }
     spec:
-      nodeSelector: { disk: ssd }
       terminationGracePeriodSeconds: 1
       containers:
-        - name: db
+        - name: report
           image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
-          command: [sleep, '86400']
+          command: [sh, -c, 'while echo 42 orders; do sleep 60; done']
           resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }
