@@ -20,6 +20,7 @@ export default defineContract(check, {
       {
         on: 'Pod shop/cart-1',
         message: 'keyMissing',
+        fix: `kubectl get pod/cart-1 -n shop -o json | kubectl patch --local -f - -p '{"spec":{"nodeName":null,"ephemeralContainers":null,"containers":[{"name":"cart","env":[{"name":"LOG_LEVEL","valueFrom":{"configMapKeyRef":{"name":"cart-settings","key":"loglevel"}}}]}]}}' -o json | kubectl replace --force -f -`,
         text: 'needs key log-level, which ConfigMap cart-settings does not have (environment variable LOG_LEVEL of container cart)',
         evidence: [
           'container cart is waiting: CreateContainerConfigError',
@@ -31,15 +32,34 @@ export default defineContract(check, {
       {
         on: 'Pod shop/cart-1',
         message: 'missing',
+        fix: null,
         text: 'needs ConfigMap cart-settings, which does not exist (environment variable LOG_LEVEL of container cart)',
       },
     ],
     'fail-object-in-other-namespace': [{ on: 'Pod shop/cart-1', message: 'missing' }],
-    'fail-data-null': [{ on: 'Pod shop/cart-1', message: 'keyMissing' }],
-    'fail-key-named-constructor': [{ on: 'Pod shop/cart-1', message: 'keyMissing' }],
+    'fail-data-null': [
+      {
+        on: 'Pod shop/cart-1',
+        message: 'keyMissing',
+        fix: `kubectl patch configmap/cart-settings -n shop -p '{"data":{"log-level":"'<VALUE>'"}}'`,
+      },
+    ],
+    'fail-key-named-constructor': [
+      {
+        on: 'Pod shop/cart-1',
+        message: 'keyMissing',
+        fix: `kubectl patch configmap/cart-settings -n shop -p '{"data":{"constructor":"'<VALUE>'"}}'`,
+      },
+    ],
     'fail-env-from': [{ on: 'Pod shop/cart-1', message: 'missing' }],
     'fail-volume': [{ on: 'Pod shop/cart-1', message: 'missing' }],
-    'fail-volume-item': [{ on: 'Pod shop/cart-1', message: 'keyMissing' }],
+    'fail-volume-item': [
+      {
+        on: 'Pod shop/cart-1',
+        message: 'keyMissing',
+        fix: `kubectl get pod/cart-1 -n shop -o json | kubectl patch --local -f - -p '{"spec":{"nodeName":null,"ephemeralContainers":null,"volumes":[{"name":"settings","configMap":{"name":"cart-settings","items":[{"key":"loglevel","path":"level"}]}}]}}' -o json | kubectl replace --force -f -`,
+      },
+    ],
     'fail-projected-volume': [{ on: 'Pod shop/cart-1', message: 'missing' }],
     'fail-two-objects': [
       { on: 'Pod shop/cart-1', message: 'missing' },
@@ -81,14 +101,32 @@ export default defineContract(check, {
     'fail-replica-set-without-owner': [{ on: 'ReplicaSet shop/cart', message: 'missing' }],
     'fail-job-between-tries': [{ on: 'Job shop/cart', message: 'missing' }],
     'fail-cron-job': [{ on: 'CronJob shop/cart', message: 'missing' }],
-    'fail-configmap-key-typo': [{ on: 'Deployment configmap-key-typo/cart', message: 'keyMissing' }],
+    'fail-configmap-key-typo': [
+      {
+        on: 'Deployment configmap-key-typo/cart',
+        message: 'keyMissing',
+        fix: `kubectl patch deployment/cart -n configmap-key-typo -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","env":[{"name":"GREETING","valueFrom":{"configMapKeyRef":{"name":"cart-settings","key":"GREETING"}}}]}]}}}}'`,
+      },
+    ],
     'fail-configmap-deleted': [{ on: 'Deployment configmap-deleted/cart', message: 'missing' }],
     'fail-configmap-deleted-under-pod': [
       { on: 'Deployment configmap-deleted-under-pod/cart', message: 'missingAtNextStart' },
     ],
     'fail-volume-after-reboot': [{ on: 'Pod shop/cart-1', message: 'missing' }],
-    'fail-name-misspelt': [{ on: 'Pod shop/cart-1', message: 'missing' }],
-    'fail-addon-of-kubeadm': [{ on: 'Pod kube-system/coredns-1', message: 'missing' }],
+    'fail-name-misspelt': [
+      {
+        on: 'Pod shop/cart-1',
+        message: 'missing',
+        fix: `kubectl get pod/cart-1 -n shop -o json | kubectl patch --local -f - -p '{"spec":{"nodeName":null,"ephemeralContainers":null,"volumes":[{"name":"settings","configMap":{"name":"cart-settings"}}]}}' -o json | kubectl replace --force -f -`,
+      },
+    ],
+    'fail-addon-of-kubeadm': [
+      {
+        on: 'Pod kube-system/coredns-1',
+        message: 'missing',
+        fix: `kubectl --kubeconfig /etc/kubernetes/admin.conf get configmap kubeadm-config -n kube-system -o 'go-template={{.data.ClusterConfiguration}}{{"\\n---\\n"}}{"apiVersion":"kubeadm.k8s.io/v1beta4","kind":"InitConfiguration","localAPIEndpoint":{"advertiseAddress":"10.0.0.4","bindPort":6443},"nodeRegistration":{"name":"cp-1"}}' | kubeadm init phase addon coredns --config /dev/stdin`,
+      },
+    ],
   },
   notApplicable: [
     'na-finished-pod',

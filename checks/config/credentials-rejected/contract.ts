@@ -20,6 +20,7 @@ export default defineContract(check, {
       {
         on: pod,
         message: 'refused',
+        look: 'kubectl logs pod/cart-1 -n shop -c cart --tail=50',
         text: "container cart fails to authenticate to a server, or is denied access: pymysql.err.OperationalError: (1045, \"Access denied for user 'shop'@'10.244.1.7' (using password: YES)\")",
       },
     ],
@@ -39,7 +40,7 @@ export default defineContract(check, {
     'fail-other-servers': each('refuses', 'mongo mongodb redis valkey rabbitmq kafka openldap minio'),
     'fail-clients': each('refused', 'orders billing import events'),
     'fail-two-containers-not-ready': [
-      { on: 'Pod shop/web-1', message: 'refused' },
+      { on: 'Pod shop/web-1', message: 'refused', look: 'kubectl logs pod/web-1 -n shop -c web --tail=50 --previous' },
       { on: 'Pod shop/web-1', message: 'refused' },
     ],
   },

@@ -36,6 +36,7 @@ export default defineContract(check, {
       {
         on: pod,
         message: 'unresolved',
+        look: 'kubectl get services -n shop',
         text: 'container cart cannot resolve db-main, and there is no Service shop/db-main; that name exists in namespace data: Error: getaddrinfo ENOTFOUND db-main',
         evidence: ['namespace shop has Services mysql'],
       },
@@ -44,6 +45,7 @@ export default defineContract(check, {
       {
         on: pod,
         message: 'external',
+        fix: null,
         text: 'container cart cannot resolve db-main: Error: getaddrinfo ENOTFOUND db-main',
       },
     ],
@@ -114,8 +116,20 @@ export default defineContract(check, {
       { on: pod, message: 'namedUnharmed' },
       { on: pod, message: 'namedUnharmed' },
     ],
-    'fail-argument-misspelt': [{ on: 'Deployment shop/cart', message: 'namedUnharmed' }],
-    'fail-variable-misspelt': [{ on: 'Deployment shop/cart', message: 'namedUnharmed' }],
+    'fail-argument-misspelt': [
+      {
+        on: 'Deployment shop/cart',
+        message: 'namedUnharmed',
+        fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","args":["--name=stok","http://stock:80/stok"]}]}}}}'`,
+      },
+    ],
+    'fail-variable-misspelt': [
+      {
+        on: 'Deployment shop/cart',
+        message: 'namedUnharmed',
+        fix: 'kubectl set env deployment/cart -n shop -c cart STOCK_URL=<VALUE>',
+      },
+    ],
   },
   notApplicable: [
     'na-old-replica-set',

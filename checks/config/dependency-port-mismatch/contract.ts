@@ -19,6 +19,7 @@ export default defineContract(check, {
       {
         on,
         message: 'unserved',
+        fix: null,
         text: 'container cart is configured to reach catalog:8082, but Service shop/catalog has no port 8082, only 8080, 9090',
       },
     ],
@@ -27,7 +28,7 @@ export default defineContract(check, {
       { on, message: 'unserved' },
       { on, message: 'unserved' },
     ],
-    'fail-target-port-in-argument': [{ on: 'Pod shop/cart-1', message: 'unserved' }],
+    'fail-target-port-in-argument': [{ on: 'Deployment shop/cart', message: 'unserved', fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","args":["--stock-addr=stock:80"]}]}}}}'` }],
   },
   notApplicable: ['na-finished'],
   inconclusive: ['inconclusive-no-container'],

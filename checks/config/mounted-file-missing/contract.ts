@@ -10,6 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'missing',
+        fix: `kubectl get pod/cart-1 -n shop -o json | kubectl patch --local -f - -p '{"spec":{"nodeName":null,"ephemeralContainers":null,"containers":[{"name":"cart","volumeMounts":[{"mountPath":"/etc/cart.conf","subPath":"cart.conf"}]}]}}' -o json | kubectl replace --force -f -`,
         text: 'container cart mounts /etc/cart.conf from subPath cart.cnf of ConfigMap settings, but the volume has only cart.conf, log.conf',
       },
     ],
@@ -17,6 +18,7 @@ export default defineContract(check, {
       {
         on,
         message: 'missingUnharmed',
+        fix: null,
         text: 'container cart mounts /etc/cart.conf from subPath cart.cnf of ConfigMap settings, but the volume has only cart.conf, log.conf',
       },
       { on, message: 'missingUnharmed' },

@@ -12,18 +12,37 @@ export default defineContract(check, {
       {
         on,
         message: 'unknown',
+        fix: `kubectl get pod/cart-1 -n shop -o json | kubectl patch --local -f - -p '{"spec":{"nodeName":null,"ephemeralContainers":null,"containers":[{"name":"cart","env":[{"name":"CPUS","valueFrom":{"resourceFieldRef":{"containerName":"cart","resource":"limits.cpu"}}},{"name":"MEMORY","valueFrom":{"resourceFieldRef":{"containerName":"cart","resource":"limits.memory"}}}]}]}}' -o json | kubectl replace --force -f -`,
         text: 'has a resourceFieldRef to container nginx, which the Pod does not have (environment variable CPUS of container cart, environment variable MEMORY of container cart)',
       },
     ],
-    'fail-volume': [{ on, message: 'unknown' }],
-    'fail-projected-volume': [{ on, message: 'unknown' }],
+    'fail-volume': [{ on, message: 'unknown', fix: null }],
+    'fail-projected-volume': [
+      {
+        on,
+        message: 'unknown',
+        fix: `kubectl get pod/cart-1 -n shop -o json | kubectl patch --local -f - -p '{"spec":{"nodeName":null,"ephemeralContainers":null,"volumes":[{"name":"podinfo","projected":{"sources":[{"downwardAPI":{"items":[{"path":"cpus","resourceFieldRef":{"containerName":"cart","resource":"limits.cpu"}}]}}]}}]}}' -o json | kubectl replace --force -f -`,
+      },
+    ],
     'fail-two-names': [
       { on, message: 'unknown' },
       { on, message: 'unknown' },
     ],
-    'fail-pod-of-deployment': [{ on: 'Deployment shop/cart', message: 'unknown' }],
+    'fail-pod-of-deployment': [
+      {
+        on: 'Deployment shop/cart',
+        message: 'unknown',
+        fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","env":[{"name":"CPUS","valueFrom":{"resourceFieldRef":{"containerName":"cart","resource":"limits.cpu"}}}]}]}}}}'`,
+      },
+    ],
     'fail-deployment-without-pods': [{ on: 'Deployment shop/cart', message: 'unknown' }],
-    'fail-cron-job': [{ on: 'CronJob shop/cart', message: 'unknown' }],
+    'fail-cron-job': [
+      {
+        on: 'CronJob shop/cart',
+        message: 'unknown',
+        fix: `kubectl patch cronjob/cart -n shop -p '{"spec":{"jobTemplate":{"spec":{"template":{"spec":{"containers":[{"name":"cart","env":[{"name":"CPUS","valueFrom":{"resourceFieldRef":{"containerName":"cart","resource":"limits.cpu"}}}]}]}}}}}}'`,
+      },
+    ],
   },
   notApplicable: ['na-being-deleted', 'na-finished', 'na-deployment-at-zero'],
   inconclusive: ['inconclusive-no-container'],

@@ -8,6 +8,7 @@ export default defineContract(check, {
       {
         on: 'Secret shop/db',
         message: 'lineBreak',
+        fix: `kubectl get secret/db -n shop -o 'go-template={"stringData":{ {{- printf "%q:%q" "password" (index .data "password" | base64decode) -}} }}' | sed -E 's/(\\\\[rn])+"[}][}]$/"}}/' | kubectl patch secret/db -n shop --patch-file /dev/stdin`,
         text: 'has a trailing newline in key password, which Pod cart-1 uses as an environment variable',
       },
     ],
@@ -15,6 +16,7 @@ export default defineContract(check, {
       {
         on: 'Secret shop/db',
         message: 'binary',
+        fix: `kubectl patch secret/db -n shop -p '{"stringData":{"password":"'<VALUE>'"}}'`,
         text: 'has binary data in key password, which Pod cart-1 uses as an environment variable; was it base64-encoded?',
       },
     ],
@@ -22,11 +24,18 @@ export default defineContract(check, {
       {
         on: 'Secret shop/db',
         message: 'encodedTwice',
+        fix: `kubectl get secret/db -n shop -o 'go-template={"data":{ {{- printf "%q:%q" "password" (index .data "password" | base64decode) -}} }}' | kubectl patch secret/db -n shop --patch-file /dev/stdin`,
         text: 'has a value that is base64-encoded twice in key password, which Pod cart-1 uses as an environment variable',
       },
     ],
-    'fail-used-by-deployment': [{ on: 'Secret shop/db', message: 'lineBreak' }],
-    'fail-immutable': [{ on: 'Secret shop/db', message: 'lineBreak' }],
+    'fail-used-by-deployment': [
+      {
+        on: 'Secret shop/db',
+        message: 'lineBreak',
+        fix: `kubectl get secret/db -n shop -o 'go-template={"stringData":{ {{- printf "%q:%q" "password" (index .data "password" | base64decode) -}} }}' | sed -E 's/(\\\\[rn])+"[}][}]$/"}}/' | kubectl patch secret/db -n shop --patch-file /dev/stdin && kubectl rollout restart deployment/cart -n shop`,
+      },
+    ],
+    'fail-immutable': [{ on: 'Secret shop/db', message: 'lineBreak', fix: null }],
   },
   notApplicable: ['na-file'],
   healthyWithout: {

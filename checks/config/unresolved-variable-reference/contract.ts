@@ -16,12 +16,18 @@ export default defineContract(check, {
   ],
   fail: {
     'fail-argument': [
-      { on, message: 'undefined', text: 'container cart has an unexpanded $(PORT): no such environment variable' },
+      {
+        on,
+        message: 'undefined',
+        fix: `kubectl get pod/cart-1 -n shop -o json | kubectl patch --local -f - -p '{"spec":{"nodeName":null,"ephemeralContainers":null,"containers":[{"name":"cart","env":[{"name":"PORT","value":"'<VALUE>'"}]}]}}' -o json | kubectl replace --force -f -`,
+        text: 'container cart has an unexpanded $(PORT): no such environment variable',
+      },
     ],
     'fail-in-value': [
       {
         on,
         message: 'undefinedInValue',
+        fix: null,
         text: 'container cart has an unexpanded $(DB_HOST) in the value of DB_URL: no such environment variable is defined before DB_URL',
       },
     ],
@@ -32,12 +38,24 @@ export default defineContract(check, {
     'fail-without-prefix': [{ on, message: 'undefined' }],
     'fail-variable-of-other-container': [{ on, message: 'undefined' }],
     'fail-without-service-links': [{ on, message: 'undefined' }],
-    'fail-deployment-without-pods': [{ on: 'Deployment shop/cart', message: 'undefined' }],
+    'fail-deployment-without-pods': [
+      {
+        on: 'Deployment shop/cart',
+        message: 'undefined',
+        fix: 'kubectl set env deployment/cart -n shop -c cart PORT=<VALUE>',
+      },
+    ],
     'fail-not-of-service': [
       { on, message: 'undefined' },
       { on, message: 'undefined' },
     ],
-    'fail-misspelt': [{ on: 'Deployment shop/cart', message: 'undefined' }],
+    'fail-misspelt': [
+      {
+        on: 'Deployment shop/cart',
+        message: 'undefined',
+        fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","args":["$(PORT)","$$(PROT)"]}]}}}}'`,
+      },
+    ],
   },
   notApplicable: ['na-being-deleted', 'na-deployment-at-zero'],
   inconclusive: ['inconclusive-secret', 'inconclusive-no-container'],

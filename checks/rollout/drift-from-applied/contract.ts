@@ -18,6 +18,7 @@ export default defineContract(check, {
       {
         on,
         message: 'changed',
+        look: 'kubectl rollout history deployment/cart -n shop --revision=2',
         text: 'was changed by hand after its manifest was applied: the next apply restores revision 2',
         evidence: ['revision 3: lab/box:1', 'revision 2: lab/box:2'],
       },

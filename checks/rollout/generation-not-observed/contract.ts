@@ -5,7 +5,12 @@ export default defineContract(check, {
   pass: ['pass-observed'],
   fail: {
     'fail-deployment': [
-      { on: 'Deployment shop/cart', message: 'behind', text: 'is at generation 3, but its observedGeneration is 2' },
+      {
+        on: 'Deployment shop/cart',
+        message: 'behind',
+        look: 'kubectl logs -n kube-system -l component=kube-controller-manager --tail=50',
+        text: 'is at generation 3, but its observedGeneration is 2',
+      },
     ],
     'fail-new-deployment': [{ on: 'Deployment shop/cart', message: 'behind' }],
     'fail-disruption-budget': [{ on: 'PodDisruptionBudget shop/cart', message: 'behind' }],

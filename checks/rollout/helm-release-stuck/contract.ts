@@ -8,6 +8,7 @@ export default defineContract(check, {
       {
         on: 'Secret shop/sh.helm.release.v1.cart.v2',
         message: 'failed',
+        look: 'kubectl get secrets -n shop -l owner=helm,name=cart -L version,status',
         text: 'revision 2 of Helm release cart has failed',
       },
     ],
@@ -19,7 +20,14 @@ export default defineContract(check, {
       },
     ],
     'fail-uninstalling': [{ on: 'Secret shop/sh.helm.release.v1.web.v2', message: 'pending' }],
-    'fail-upgrade-interrupted': [{ on: 'Secret shop/sh.helm.release.v1.cart.v2', message: 'pending' }],
+    'fail-upgrade-interrupted': [
+      {
+        on: 'Secret shop/sh.helm.release.v1.cart.v2',
+        message: 'pending',
+        fix: 'helm rollback cart 1 -n shop',
+        look: 'kubectl get secrets -n shop -l owner=helm,name=cart -L version,status',
+      },
+    ],
   },
   notApplicable: ['na-other-secret'],
   inconclusive: ['inconclusive-just-now', 'inconclusive-no-time-in-labels'],

@@ -10,6 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'inactive',
+        look: 'kubectl describe horizontalpodautoscaler/cart -n shop',
         text: 'cannot compute the replica count of Deployment cart: FailedGetResourceMetric: the HPA was unable to compute the replica count: unable to get metrics for resource cpu',
         evidence: ['containers without requests: proxy'],
       },
@@ -30,6 +31,7 @@ export default defineContract(check, {
       {
         on,
         message: 'ignored',
+        fix: null,
         text: 'has no conditions: no controller has reconciled it, so Deployment cart is not scaled',
       },
     ],
@@ -42,9 +44,28 @@ export default defineContract(check, {
     'fail-autoscaler-target-typo': [
       { on: 'HorizontalPodAutoscaler autoscaler-target-typo/cart', message: 'cannotScale' },
     ],
-    'fail-request-missing': [{ on: 'HorizontalPodAutoscaler shop/cart', message: 'inactive' }],
-    'fail-target-misspelt': [{ on: 'HorizontalPodAutoscaler shop/cart', message: 'cannotScale' }],
-    'fail-target-is-custom-resource': [{ on: 'HorizontalPodAutoscaler shop/cart', message: 'cannotScale' }],
+    'fail-request-missing': [
+      {
+        on: 'HorizontalPodAutoscaler shop/cart',
+        message: 'inactive',
+        fix: 'kubectl set resources deployment/cart -n shop -c proxy --requests=cpu=<REQUEST>',
+      },
+    ],
+    'fail-target-misspelt': [
+      {
+        on: 'HorizontalPodAutoscaler shop/cart',
+        message: 'cannotScale',
+        fix: `kubectl patch horizontalpodautoscaler/cart -n shop -p '{"spec":{"scaleTargetRef":{"apiVersion":"apps/v1","kind":"Deployment","name":"cart"}}}'`,
+      },
+    ],
+    'fail-target-is-custom-resource': [
+      {
+        on: 'HorizontalPodAutoscaler shop/cart',
+        message: 'cannotScale',
+        fix: null,
+        look: 'kubectl describe horizontalpodautoscaler/cart -n shop',
+      },
+    ],
   },
   notApplicable: ['na-deleted'],
   inconclusive: [

@@ -16,6 +16,7 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'differs',
+        fix: 'kubectl set image deployment/cart -n shop cart=<IMAGE>',
         text: 'runs 2 different digests of image lab/box:latest in container cart: sha256:aaaaaaaaaaaa in shop/cart-1; sha256:bbbbbbbbbbbb in shop/cart-2',
       },
     ],

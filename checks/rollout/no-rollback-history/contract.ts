@@ -8,6 +8,7 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'none',
+        fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"revisionHistoryLimit":10}}'`,
         text: 'has revisionHistoryLimit 0, so kubectl rollout undo finds no earlier revision',
       },
     ],

@@ -7,7 +7,14 @@ const pending = 'is paused, and its last change is not rolled out:';
 export default defineContract(check, {
   pass: ['pass-nothing-pending', 'pass-scaled-while-paused', 'pass-not-paused'],
   fail: {
-    'fail-image-set': [{ on, message: 'pending', text: `${pending} 0 of 3 Pods are up to date` }],
+    'fail-image-set': [
+      {
+        on,
+        message: 'pending',
+        fix: 'kubectl rollout resume deployment/web -n shop',
+        text: `${pending} 0 of 3 Pods are up to date`,
+      },
+    ],
     'fail-environment-set': [{ on, message: 'pending' }],
     'fail-half-way': [{ on, message: 'pending', text: `${pending} 2 of 4 Pods are up to date` }],
     'fail-no-controller': [

@@ -10,6 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'exceeded',
+        look: 'kubectl describe deployment/web -n shop',
         text: 'reports ProgressDeadlineExceeded after 10m without progress: 1 of 3 Pods are updated',
         evidence: [
           'Progressing is False: ProgressDeadlineExceeded: ',

@@ -10,6 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'outage',
+        fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"strategy":{"type":"RollingUpdate"}}}'`,
         text: 'uses strategy Recreate: each update terminates all 2 Pods, so Service cart is down',
       },
     ],

@@ -19,6 +19,7 @@ export default defineContract(check, {
       {
         on,
         message: 'notReady',
+        look: 'kubectl describe pod/web-2 -n shop',
         text: 'has 1 of 3 Pods up to date, and waits for Pod web-2, which is not Ready',
         evidence: [
           'revisions: web-a to web-b',
@@ -34,13 +35,26 @@ export default defineContract(check, {
     ],
     'fail-crash-loop-ready-a-minute-ago': [{ on, message: 'notReady' }],
     'fail-template-corrected-since': [
-      { on, message: 'notReady', text: 'has 0 of 3 Pods up to date, and waits for Pod web-2, which is not Ready' },
+      {
+        on,
+        message: 'notReady',
+        fix: 'kubectl delete pod/web-2 -n shop',
+        look: 'kubectl describe pod/web-2 -n shop',
+        text: 'has 0 of 3 Pods up to date, and waits for Pod web-2, which is not Ready',
+      },
     ],
     'fail-first-of-three-not-ready': [
       { on, message: 'notReady', text: 'has 1 of 3 Pods up to date, and waits for Pod web-0, which is not Ready' },
     ],
     'fail-lower-pod-not-ready': [{ on, message: 'notReady' }],
-    'fail-set-alone': [{ on, message: 'missing', text: 'has 0 of 3 Pods up to date, and Pod web-0 was not created' }],
+    'fail-set-alone': [
+      {
+        on,
+        message: 'missing',
+        look: 'kubectl describe statefulset/web -n shop',
+        text: 'has 0 of 3 Pods up to date, and Pod web-0 was not created',
+      },
+    ],
     'fail-pod-never-made': [{ on, message: 'missing' }],
     'fail-parallel-update': [
       { on, message: 'notReady', text: 'has 1 of 3 Pods up to date, and waits for Pod web-2, which is not Ready' },
@@ -55,6 +69,7 @@ export default defineContract(check, {
       {
         on,
         message: 'onDelete',
+        fix: 'kubectl delete pod/web-0 -n shop',
         text: 'has 2 of 3 Pods up to date: with strategy OnDelete, the other Pods keep their old revision until they are deleted',
       },
     ],

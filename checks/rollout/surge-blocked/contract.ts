@@ -30,6 +30,7 @@ export default defineContract(check, {
       {
         on,
         message: 'noNode',
+        fix: null,
         text: 'has a stuck rollout: no Pod may be unavailable, and new Pod web-2-x is unschedulable: 0/2 nodes are available: 2 Insufficient cpu.',
         evidence: ['maxSurge 1, maxUnavailable 0 of 2'],
       },
@@ -38,6 +39,7 @@ export default defineContract(check, {
       {
         on,
         message: 'quota',
+        fix: `kubectl patch deployment/web -n shop -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'`,
         text: 'has a stuck rollout: no Pod may be unavailable, and a ResourceQuota forbids the new Pod: pods "web-2-x" is forbidden: exceeded quota: compute, requested: cpu=1, used: cpu=4, limited: cpu=4',
       },
     ],

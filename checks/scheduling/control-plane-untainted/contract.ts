@@ -8,6 +8,7 @@ export default defineContract(check, {
       {
         on: 'Node cp-1',
         message: 'untainted',
+        fix: 'kubectl taint nodes cp-1 node-role.kubernetes.io/control-plane:NoSchedule',
         text: 'is a control plane Node without the taint node-role.kubernetes.io/control-plane, and runs 1 Pod of ordinary workloads: shop/cart',
       },
     ],

@@ -11,6 +11,7 @@ export default defineContract(check, {
       {
         on,
         message: 'misplaced',
+        fix: `kubectl patch daemonset/agent -n shop -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"dedicated","value":"db","effect":"NoSchedule"}]}}}}'`,
         text: 'is misscheduled on 1 Node with an untolerated taint: dedicated=db:NoSchedule',
       },
     ],

@@ -15,6 +15,7 @@ export default defineContract(check, {
       {
         on,
         message: 'full',
+        fix: `kubectl get pod/web-1 -n shop -o json | kubectl patch --local -f - -p '{"spec":{"nodeName":null,"ephemeralContainers":null,"containers":[{"name":"web","resources":{"requests":{"cpu":"'<REQUEST>'"}}}]}}' -o json | kubectl replace --force -f -`,
         text: 'is unschedulable on 2 Nodes that it may run on; the best fit worker-2 has insufficient resources: cpu 2 (1900m free)',
         evidence: [
           'the Pod requests cpu 2, memory 1Gi, pods 1',
@@ -28,6 +29,7 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/web',
         message: 'neverFits',
+        fix: 'kubectl set resources deployment/web -n shop -c web --requests=cpu=<REQUEST>',
         text: 'is unschedulable even on an empty Node; the best fit worker-2 has insufficient resources: cpu 100 (8 allocatable)',
       },
     ],
@@ -35,6 +37,7 @@ export default defineContract(check, {
       {
         on,
         message: 'neverFits',
+        fix: `kubectl get pod/web-1 -n shop -o json | kubectl patch --local -f - -p '{"spec":{"nodeName":null,"ephemeralContainers":null,"containers":[{"name":"web","resources":{"requests":{"nvidia.com/gpu":"'<REQUEST>'"},"limits":{"nvidia.com/gpu":"'<REQUEST>'"}}}]}}' -o json | kubectl replace --force -f -`,
         text: 'is unschedulable even on an empty Node; the best fit worker-1 has insufficient resources: nvidia.com/gpu 1 (0 allocatable)',
       },
     ],
@@ -43,6 +46,7 @@ export default defineContract(check, {
       {
         on,
         message: 'full',
+        fix: null,
         text: 'is unschedulable on 1 Node that it may run on; the best fit worker-1 has insufficient resources: pods 1 (0 free)',
       },
     ],
@@ -69,8 +73,8 @@ export default defineContract(check, {
     'fail-node-says-nothing': [{ on, message: 'full' }],
     'fail-request-too-large': [{ on: 'Deployment request-too-large/report', message: 'neverFits' }],
     'fail-negative-priority-never-fits': [{ on: 'Pod shop/filler-1', message: 'neverFits' }],
-    'fail-old-pod-in-the-way': [{ on: 'Pod shop/cart-2b-x', message: 'full' }],
-    'fail-new-pod-larger-than-old': [{ on: 'Pod shop/cart-2b-x', message: 'full' }],
+    'fail-old-pod-in-the-way': [{ on: 'Deployment shop/cart', message: 'full', fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'` }],
+    'fail-new-pod-larger-than-old': [{ on: 'Deployment shop/cart', message: 'full', fix: "kubectl set resources deployment/cart -n shop -c cart --requests=cpu=<REQUEST>" }],
   },
   notApplicable: [
     'na-scheduled',

@@ -10,6 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'unsatisfied',
+        fix: null,
         text: 'is unschedulable: its pod anti-affinity excludes 2 Nodes',
         evidence: [
           "0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 node(s) didn't match pod anti-affinity rules. preemption: 0/3 nodes are available: 3 Preemption is not helpful for scheduling.",
@@ -21,8 +22,8 @@ export default defineContract(check, {
     'fail-topology-spread': [
       { on, message: 'unsatisfied', text: 'is unschedulable: its topology spread constraints exclude 1 Node' },
     ],
-    'fail-old-pod-in-the-way': [{ on: 'Pod shop/cart-2b-x', message: 'unsatisfied' }],
-    'fail-old-pod-on-cordoned-node': [{ on: 'Pod shop/cart-2b-x', message: 'unsatisfied' }],
+    'fail-old-pod-in-the-way': [{ on: 'Deployment shop/cart', message: 'unsatisfied', fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'` }],
+    'fail-old-pod-on-cordoned-node': [{ on: 'Deployment shop/cart', message: 'unsatisfied', fix: null }],
   },
   notApplicable: ['na-no-scheduler', 'na-has-node', 'na-being-deleted', 'na-waits-for-spare-room'],
   inconclusive: ['inconclusive-within-grace', 'inconclusive-no-message'],

@@ -16,6 +16,7 @@ export default defineContract(check, {
       {
         on: 'ReplicaSet shop/web-5d9c7b',
         message: 'preemptedBy',
+        look: 'kubectl get priorityclasses',
         text: 'is unschedulable after web-5d9c7b-abcde was preempted by Pod reports/monthly-1, which has a higher priority',
         evidence: ['2026-01-01T11:30:00Z Preempted: Preempted by pod 5f1c2d3e on node worker-1'],
       },

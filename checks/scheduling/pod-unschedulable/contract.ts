@@ -10,6 +10,7 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/web',
         message: 'unschedulable',
+        look: 'kubectl describe pod/web-5d9c7b-x2k4p -n shop',
         text: 'is unschedulable: 0/2 nodes are available: 1 Insufficient cpu, 1 node(s) had untolerated taint(s). preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling.',
         evidence: [
           '1 Node: insufficient cpu (worker-1: cpu 4 (1500m free))',
@@ -32,13 +33,15 @@ export default defineContract(check, {
         ],
       },
     ],
-    'fail-old-gate': [{ on, message: 'gated', text: 'has been SchedulingGated (example.com/quota) for more than 30m' }],
+    'fail-old-gate': [
+      { on, message: 'gated', fix: null, text: 'has been SchedulingGated (example.com/quota) for more than 30m' },
+    ],
     'fail-gate-already-taken-away': [{ on, message: 'gated' }],
     'fail-low-priority-may-not-wait': [{ on, message: 'unschedulable' }],
     'fail-no-volume-fits': [{ on: 'Deployment no-volume-fits/db', message: 'unschedulable' }],
     'fail-all-workers-tainted': [{ on: 'Deployment all-workers-tainted/search', message: 'unschedulable' }],
     'fail-negative-priority-without-claim': [{ on: 'Pod shop/filler-1', message: 'unschedulable' }],
-    'fail-old-pod-has-host-port': [{ on: 'Pod shop/cart-2b-x', message: 'unschedulable' }],
+    'fail-old-pod-has-host-port': [{ on: 'Deployment shop/cart', message: 'unschedulable', fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'` }],
   },
   notApplicable: [
     'na-scheduled',

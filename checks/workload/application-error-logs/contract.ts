@@ -10,6 +10,7 @@ export default defineContract(check, {
       {
         on: pod,
         message: 'errors',
+        look: 'kubectl logs pod/cart-1 -n shop -c cart --since=15m',
         text: 'container cart is ready, but logged 5 errors in 15 minutes: dial tcp 10.96.0.7:3306: connect: connection refused',
       },
     ],

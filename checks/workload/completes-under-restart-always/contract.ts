@@ -18,11 +18,14 @@ export default defineContract(check, {
       {
         on,
         message: 'completes',
+        look: 'kubectl logs pod/report-1 -n shop -c report --tail=50',
         text: 'container report exits with code 0 (Completed), and was restarted 5 times',
         evidence: ['container report terminated at 2026-01-01T11:58:15Z with exit code 0; Completed; success'],
       },
     ],
-    'fail-runs-for-a-moment': [{ on, message: 'completes' }],
+    'fail-runs-for-a-moment': [
+      { on, message: 'completes', look: 'kubectl logs pod/report-1 -n shop -c report --tail=50 --previous' },
+    ],
     'fail-with-probe-that-succeeds': [{ on, message: 'completes' }],
     'fail-stopped-by-probe-earlier': [{ on, message: 'completes' }],
     'fail-probe-event-is-unrelated': [

@@ -16,6 +16,7 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'notCreated',
+        look: 'kubectl describe pod/cart-1 -n shop',
         text: 'is stuck on Node worker-1, because its containers are not created: cart (ContainerCreating)',
       },
     ],
@@ -65,7 +66,9 @@ export default defineContract(check, {
     'fail-volume-not-attached': [{ on: 'StatefulSet shop/db', message: 'noSandbox' }],
     'fail-configmap-deleted': [{ on: 'Deployment configmap-deleted/cart', message: 'noSandbox' }],
     'fail-pods-on-lost-node': [{ on: 'Pod pods-on-lost-node/batch', message: 'notTakenOn' }],
-    'fail-kubelet-ignores-pod': [{ on: 'Pod shop/cart-1', message: 'notTakenOn' }],
+    'fail-kubelet-ignores-pod': [
+      { on: 'Pod shop/cart-1', message: 'notTakenOn', fix: null, look: 'journalctl -u kubelet -n 100 --no-pager' },
+    ],
   },
   notApplicable: [
     'na-deleted',

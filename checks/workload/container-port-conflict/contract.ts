@@ -18,15 +18,19 @@ export default defineContract(check, {
       {
         on,
         message: 'inPod',
+        look: 'kubectl logs pod/cart-1 -n shop -c proxy --tail=50',
         text: 'container proxy cannot listen, because another process of the Pod uses the port: bind: Address already in use',
         evidence: ['container cart declares port 8080/TCP', 'container proxy declares port 8080/TCP'],
       },
     ],
-    'fail-between-crashes': [{ on, message: 'inPod' }],
+    'fail-between-crashes': [
+      { on, message: 'inPod', look: 'kubectl logs pod/cart-1 -n shop -c proxy --tail=50 --previous' },
+    ],
     'fail-host-network': [
       {
         on,
         message: 'onNode',
+        look: 'ss -ltunp',
         text: 'container proxy cannot listen, because another process of Node worker-1 uses the port: bind: Address already in use',
       },
     ],

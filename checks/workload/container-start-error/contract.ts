@@ -22,6 +22,7 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'notStarted',
+        look: 'kubectl describe pod/cart-1 -n shop',
         text: `${started}: its command is not found in its image`,
         evidence: [
           'container cart: image registry.example.com/shop/cart:2, command (default of the image), args ["--color","green"]',
@@ -38,7 +39,12 @@ export default defineContract(check, {
     ],
     'fail-not-executable': [{ on, message: 'notStarted', text: `${started}: its command is not executable` }],
     'fail-run-as-root': [
-      { on, message: 'notCreated', text: `${created}: runAsNonRoot is set, and its image runs as root` },
+      {
+        on,
+        message: 'notCreated',
+        fix: `kubectl get pod/cart-1 -n shop -o json | kubectl patch --local -f - -p '{"spec":{"nodeName":null,"ephemeralContainers":null,"containers":[{"name":"cart","securityContext":{"runAsUser":'<UID>'}}]}}' -o json | kubectl replace --force -f -`,
+        text: `${created}: runAsNonRoot is set, and its image runs as root`,
+      },
     ],
     'fail-user-by-name': [
       { on, message: 'notCreated', text: `${created}: runAsNonRoot is set, and its image has a non-numeric user` },
@@ -54,7 +60,13 @@ export default defineContract(check, {
     ],
     'fail-init-container': [{ on, message: 'notStarted' }],
     'fail-one-of-two': [{ on, message: 'notStarted' }],
-    'fail-root-not-allowed': [{ on: 'Deployment root-not-allowed/cart', message: 'notCreated' }],
+    'fail-root-not-allowed': [
+      {
+        on: 'Deployment root-not-allowed/cart',
+        message: 'notCreated',
+        fix: `kubectl patch deployment/cart -n root-not-allowed -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","securityContext":{"runAsUser":'<UID>'}}]}}}}'`,
+      },
+    ],
     'fail-command-misspelt': [{ on: 'Deployment command-misspelt/cart', message: 'notStarted' }],
     'fail-never-ran': [
       { on, message: 'notStarted' },
@@ -64,8 +76,10 @@ export default defineContract(check, {
     ],
     'fail-hook-before-create': [{ on, message: 'notCreated' }],
     'fail-sidecar-after-initialized': [{ on, message: 'notStarted' }],
-    'fail-cron-job-changed': [{ on: 'Pod shop/report-29454420-b', message: 'notStarted' }],
-    'fail-runtime-timed-out': [{ on: 'Pod shop/cart-1', message: 'notCreated' }],
+    'fail-cron-job-changed': [{ on: 'CronJob shop/report', message: 'notStarted', fix: `kubectl patch cronjob/report -n shop -p '{"spec":{"jobTemplate":{"spec":{"template":{"spec":{"containers":[{"name":"report","command":["report"]}]}}}}}}' && kubectl delete job/report-29454420 -n shop`, look: "kubectl describe pod/report-29454420-b -n shop" }],
+    'fail-runtime-timed-out': [
+      { on: 'Pod shop/cart-1', message: 'notCreated', fix: null, look: 'kubectl describe pod/cart-1 -n shop' },
+    ],
   },
   notApplicable: [
     'na-deleted',

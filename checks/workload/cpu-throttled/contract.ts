@@ -10,6 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'throttled',
+        fix: `kubectl get pod/cart-1 -n shop -o json | kubectl patch --local -f - -p '{"spec":{"nodeName":null,"ephemeralContainers":null,"containers":[{"name":"cart","resources":{"limits":{"cpu":"'<LIMIT>'"}}}]}}' -o json | kubectl replace --force -f -`,
         text: 'container cart is throttled by its CPU limit of 100m in 26 % of its CFS periods',
       },
     ],

@@ -16,6 +16,7 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'backOff',
+        look: 'kubectl logs pod/cart-7c9f-x2x4b -n shop -c cart --tail=50',
         text: 'container cart is in CrashLoopBackOff after 7 restarts, last exit code 1',
         evidence: [
           'on Node worker-1',
@@ -31,12 +32,13 @@ export default defineContract(check, {
       {
         on: 'Pod shop/cart-1',
         message: 'flapping',
+        look: 'kubectl logs pod/cart-1 -n shop -c cart --tail=50 --previous',
         text: 'container cart is between two crashes after 7 restarts, last exit code 1',
       },
     ],
     'fail-terminated-for-a-moment': [{ on: 'Pod shop/cart-1', message: 'flapping' }],
-    'fail-cron-job-changed': [{ on: 'Pod shop/report-29454420-b', message: 'backOff' }],
-    'fail-cron-job-changed-again': [{ on: 'Pod shop/report-29454420-b', message: 'backOff' }],
+    'fail-cron-job-changed': [{ on: 'CronJob shop/report', message: 'backOff', fix: `kubectl patch cronjob/report -n shop -p '{"spec":{"jobTemplate":{"spec":{"template":{"spec":{"containers":[{"name":"report","args":null}]}}}}}}' && kubectl delete job/report-29454420 -n shop`, look: "kubectl logs pod/report-29454420-b -n shop -c report --tail=50" }],
+    'fail-cron-job-changed-again': [{ on: 'CronJob shop/report', message: 'backOff', fix: null, look: "kubectl logs pod/report-29454420-b -n shop -c report --tail=50" }],
   },
   notApplicable: ['na-finished', 'na-deleted'],
   inconclusive: [

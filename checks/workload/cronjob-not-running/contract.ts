@@ -20,6 +20,7 @@ export default defineContract(check, {
       {
         on,
         message: 'missed',
+        look: 'kubectl describe cronjob/report -n shop',
         text: 'has started no Job since 2026-01-01T09:49:00Z, although its schedule 49 * * * * has been due at least twice',
         evidence: [
           'Job report-29454349 is active since 2026-01-01T09:49:00Z',
@@ -33,11 +34,17 @@ export default defineContract(check, {
       {
         on,
         message: 'blocked',
+        fix: 'kubectl delete job/report-29453400 -n shop',
         text: 'has started no Job since 2026-01-01T05:00:00Z, because Job report-29453400 is still active and concurrencyPolicy is Forbid',
       },
     ],
     'fail-suspended': [
-      { on, message: 'suspended', text: 'has been suspended since its last start at 2025-12-02T02:00:00Z' },
+      {
+        on,
+        message: 'suspended',
+        fix: `kubectl patch cronjob/report -n shop -p '{"spec":{"suspend":false}}'`,
+        text: 'has been suspended since its last start at 2025-12-02T02:00:00Z',
+      },
     ],
     'fail-weekdays': [{ on: 'CronJob shop/report', message: 'missed' }],
     'fail-morning-in-its-zone': [{ on: 'CronJob shop/report', message: 'missed' }],

@@ -8,6 +8,7 @@ export default defineContract(check, {
       {
         on: 'Certificate shop/cart',
         message: 'notReady',
+        look: 'kubectl describe certificate.cert-manager.io/cart -n shop',
         text: 'is not ready: Ready is False: DoesNotExist: Issuing certificate as Secret does not exist',
       },
     ],
@@ -15,6 +16,7 @@ export default defineContract(check, {
       {
         on: 'Certificate shop/cart',
         message: 'ignored',
+        look: 'kubectl get deployments,statefulsets -A',
         text: 'has no status, because no controller has reconciled it',
       },
     ],

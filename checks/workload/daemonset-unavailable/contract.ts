@@ -15,7 +15,14 @@ export default defineContract(check, {
     'pass-node-is-removed-by-autoscaler',
   ],
   fail: {
-    'fail-pod-not-ready': [{ on, message: 'short', text: 'has no Ready Pod on 1 of 2 Nodes, such as worker-2' }],
+    'fail-pod-not-ready': [
+      {
+        on,
+        message: 'short',
+        look: 'kubectl describe pod/agent-2 -n shop',
+        text: 'has no Ready Pod on 1 of 2 Nodes, such as worker-2',
+      },
+    ],
     'fail-other-pod-misplaced': [{ on, message: 'short' }],
     'fail-crash-loop': [{ on, message: 'short' }],
     'fail-no-pod-ready': [
@@ -29,7 +36,9 @@ export default defineContract(check, {
         ],
       },
     ],
-    'fail-pod-missing-for-six-minutes': [{ on: 'DaemonSet shop/agent', message: 'most' }],
+    'fail-pod-missing-for-six-minutes': [
+      { on: 'DaemonSet shop/agent', message: 'most', look: 'kubectl describe daemonset/agent -n shop' },
+    ],
     'fail-pod-is-unschedulable': [{ on: 'DaemonSet shop/agent', message: 'most' }],
   },
   notApplicable: ['na-suits-no-node', 'na-being-deleted'],

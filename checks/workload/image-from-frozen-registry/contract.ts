@@ -10,13 +10,26 @@ export default defineContract(check, {
       {
         on,
         message: 'frozen',
+        fix: 'kubectl set image pod/cart-1 -n shop cart=registry.k8s.io/node-problem-detector:v0.1',
         text: 'uses image k8s.gcr.io/node-problem-detector:v0.1 in container cart, but k8s.gcr.io is frozen and gets no new images',
       },
     ],
     'fail-older-registry': [{ on, message: 'frozen' }],
     'fail-init-container': [{ on, message: 'frozen' }],
-    'fail-pod-of-deployment': [{ on: 'Deployment shop/cart', message: 'frozen' }],
-    'fail-cron-job': [{ on: 'CronJob shop/cart', message: 'frozen' }],
+    'fail-pod-of-deployment': [
+      {
+        on: 'Deployment shop/cart',
+        message: 'frozen',
+        fix: 'kubectl set image deployment/cart -n shop cart=registry.k8s.io/pause:3.9',
+      },
+    ],
+    'fail-cron-job': [
+      {
+        on: 'CronJob shop/cart',
+        message: 'frozen',
+        fix: 'kubectl set image cronjob/cart -n shop cart=registry.k8s.io/busybox',
+      },
+    ],
     'fail-other-registry': [{ on, message: 'frozen' }],
     'fail-other-prefixes': [
       { on, message: 'frozen' },

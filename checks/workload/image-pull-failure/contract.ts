@@ -8,6 +8,7 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'notPulled',
+        fix: 'kubectl set image deployment/cart -n shop cart=<IMAGE>',
         text: 'image registry.example.com/shop/cart:2 of container cart cannot be pulled: the image is not found in the registry',
       },
     ],
@@ -15,6 +16,7 @@ export default defineContract(check, {
       {
         on: 'Pod shop/cart-1',
         message: 'notPulled',
+        fix: 'kubectl set image pod/cart-1 -n shop cart=<IMAGE>',
         text: 'image registry.example.com/shop/cart:2 of container cart cannot be pulled: the kubelet reports only ImagePullBackOff',
       },
     ],
@@ -22,6 +24,7 @@ export default defineContract(check, {
       {
         on: 'Pod shop/cart-1',
         message: 'notPulled',
+        look: 'kubectl describe pod/cart-1 -n shop',
         text: 'image registry.example.com/shop/cart:2 of container cart cannot be pulled: the rate limit of the registry is exceeded',
       },
     ],
@@ -57,6 +60,7 @@ export default defineContract(check, {
       {
         on: 'Pod shop/cart-1',
         message: 'neverPulled',
+        fix: `kubectl get pod/cart-1 -n shop -o json | kubectl patch --local -f - -p '{"spec":{"nodeName":null,"ephemeralContainers":null,"containers":[{"name":"cart","imagePullPolicy":"IfNotPresent"}]}}' -o json | kubectl replace --force -f -`,
         text: 'image registry.example.com/shop/cart:2 of container cart is not on the Node, and may not be pulled (ErrImageNeverPull)',
       },
     ],
@@ -64,6 +68,7 @@ export default defineContract(check, {
       {
         on: 'Pod shop/cart-1',
         message: 'notInspected',
+        fix: 'crictl rmi registry.example.com/shop/cart:2',
         text: 'image registry.example.com/shop/cart:2 of container cart is on the Node, but cannot be inspected (ImageInspectError)',
       },
     ],
@@ -84,7 +89,13 @@ export default defineContract(check, {
       { on: 'Pod shop/cart-1', message: 'notPulled' },
     ],
     'fail-image-tag-missing': [{ on: 'Deployment image-tag-missing/cart', message: 'notPulled' }],
-    'fail-not-injected': [{ on: 'Pod shop/web-1', message: 'notInjected' }],
+    'fail-not-injected': [
+      {
+        on: 'Pod shop/web-1',
+        message: 'notInjected',
+        fix: `kubectl get pod/web-1 -n shop -o json | kubectl patch --local -f - -p '{"spec":{"nodeName":null,"ephemeralContainers":null}}' -o json | kubectl replace --force -f -`,
+      },
+    ],
     'fail-image-repeated-in-message': [
       {
         on: 'Pod shop/web-1',
@@ -109,10 +120,28 @@ export default defineContract(check, {
         text: 'image registry.example.com/shop/certificates:2 of container web cannot be pulled: pull QPS exceeded',
       },
     ],
-    'fail-cron-job-changed': [{ on: 'Pod shop/report-29454420-b', message: 'notPulled' }],
-    'fail-image-of-running-pod-changed': [{ on: 'Pod shop/cart-1', message: 'notPulled' }],
-    'fail-name-misspelt': [{ on: 'Pod shop/cart-1', message: 'notPulled' }],
-    'fail-capitals-in-name': [{ on: 'Pod shop/cart-1', message: 'invalidName' }],
+    'fail-cron-job-changed': [{ on: 'CronJob shop/report', message: 'notPulled', fix: `kubectl patch cronjob/report -n shop -p '{"spec":{"jobTemplate":{"spec":{"template":{"spec":{"containers":[{"name":"report","image":"lab/box:1"}]}}}}}}' && kubectl delete job/report-29454420 -n shop` }],
+    'fail-image-of-running-pod-changed': [
+      {
+        on: 'Pod shop/cart-1',
+        message: 'notPulled',
+        fix: 'kubectl set image pod/cart-1 -n shop cart=registry.example.com/shop/cart:1',
+      },
+    ],
+    'fail-name-misspelt': [
+      {
+        on: 'Pod shop/cart-1',
+        message: 'notPulled',
+        fix: 'kubectl set image pod/cart-1 -n shop cart=registry.example.com/shop/cart:2',
+      },
+    ],
+    'fail-capitals-in-name': [
+      {
+        on: 'Pod shop/cart-1',
+        message: 'invalidName',
+        fix: 'kubectl set image pod/cart-1 -n shop cart=localhost:5000/cart:RC2',
+      },
+    ],
   },
   notApplicable: ['na-deleted', 'na-finished'],
   inconclusive: [

@@ -16,6 +16,7 @@ export default defineContract(check, {
       {
         on,
         message: 'missing',
+        fix: 'kubectl create secret docker-registry regcred -n shop --docker-server=<REGISTRY> --docker-username=<USER> --docker-password=<PASSWORD>',
         text: 'has imagePullSecret regcred, which does not exist (FailedToRetrieveImagePullSecret)',
       },
     ],
@@ -27,13 +28,23 @@ export default defineContract(check, {
       },
     ],
     'fail-both-secrets': [
-      { on, message: 'missing' },
+      {
+        on,
+        message: 'missing',
+        fix: 'kubectl create secret docker-registry mirror -n shop --docker-server=<REGISTRY> --docker-username=<USER> --docker-password=<PASSWORD>',
+      },
       { on, message: 'missing' },
     ],
     'fail-one-of-two': [{ on, message: 'missing' }],
     'fail-event-without-time': [{ on, message: 'missing' }],
     'fail-err-image-pull': [{ on, message: 'missingForPull' }],
-    'fail-name-misspelt': [{ on: 'Pod shop/cart-1', message: 'missing' }],
+    'fail-name-misspelt': [
+      {
+        on: 'Pod shop/cart-1',
+        message: 'missing',
+        fix: `kubectl get pod/cart-1 -n shop -o json | kubectl patch --local -f - -p '{"spec":{"nodeName":null,"ephemeralContainers":null,"imagePullSecrets":[{"name":"regcred","$patch":"delete"},{"name":"reg-cred"}]}}' -o json | kubectl replace --force -f -`,
+      },
+    ],
   },
   notApplicable: ['na-not-scheduled', 'na-being-deleted', 'na-finished'],
   inconclusive: [

@@ -23,6 +23,7 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'failed',
+        look: 'kubectl logs pod/cart-1 -n shop -c wait --tail=50',
         text: 'is stuck in Init: init container wait (1 of 1) terminated with exit code 1',
         evidence: [
           'on Node worker-1',
@@ -33,7 +34,9 @@ export default defineContract(check, {
     ],
     'fail-ended': [{ on, message: 'failed' }],
     'fail-between-attempts': [{ on, message: 'failed' }],
-    'fail-runs-again': [{ on, message: 'failed' }],
+    'fail-runs-again': [
+      { on, message: 'failed', look: 'kubectl logs pod/cart-1 -n shop -c wait --tail=50 --previous' },
+    ],
     'fail-runs-too-long': [
       { on, message: 'runsTooLong', text: 'is stuck in Init: init container wait (2 of 2) has run for more than 10m' },
     ],

@@ -11,6 +11,7 @@ export default defineContract(check, {
       {
         on,
         message: 'postStart',
+        look: 'kubectl describe pod/cart-1 -n shop',
         text: 'container cart is killed after each start, because its postStart hook fails (FailedPostStartHook)',
         evidence: ['its containers have 30s to terminate, including their preStop hooks'],
       },

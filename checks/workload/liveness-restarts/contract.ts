@@ -27,6 +27,7 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'killed',
+        look: 'kubectl describe pod/cart-1 -n shop',
         text: 'container cart was restarted 1 time within 1h, because its liveness probe failed',
         evidence: [
           'on Node worker-1',
@@ -86,8 +87,8 @@ export default defineContract(check, {
     'fail-liveness-failed-once': [{ on: 'Deployment liveness-failed-once/cart', message: 'killed' }],
     'fail-event-without-time': [{ on, message: 'failing' }],
     'fail-sigkill-not-recorded': [{ on, message: 'killed' }],
-    'fail-wrong-port': [{ on: 'Pod shop/cart-1', message: 'killed' }],
-    'fail-undeclared-port-answers': [{ on: 'Pod shop/cart-1', message: 'killed' }],
+    'fail-wrong-port': [{ on: 'Deployment shop/cart', message: 'killed', fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","livenessProbe":{"httpGet":{"port":80}}}]}}}}'` }],
+    'fail-undeclared-port-answers': [{ on: 'Deployment shop/cart', message: 'killed', fix: null, look: "kubectl describe pod/cart-1 -n shop" }],
   },
   notApplicable: ['na-deleted', 'na-finished', 'na-no-liveness-probe'],
   inconclusive: ['inconclusive-end-not-recorded', 'inconclusive-no-status-of-container'],

@@ -21,6 +21,7 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'killed',
+        fix: 'kubectl set resources deployment/cart -n shop -c cart --limits=memory=<LIMIT>',
         text: 'container cart was OOMKilled at 2026-01-01T11:30:00Z, and its memory limit is 256Mi',
         evidence: [
           'on Node worker-1',
@@ -33,6 +34,7 @@ export default defineContract(check, {
       {
         on,
         message: 'down',
+        fix: `kubectl get pod/cart-1 -n shop -o json | kubectl patch --local -f - -p '{"spec":{"nodeName":null,"ephemeralContainers":null,"containers":[{"name":"cart","resources":{"limits":{"memory":"'<LIMIT>'"}}}]}}' -o json | kubectl replace --force -f -`,
         text: 'container cart was OOMKilled at 2026-01-01T11:30:00Z and is not running, and its memory limit is 256Mi',
       },
     ],
@@ -56,6 +58,7 @@ export default defineContract(check, {
       {
         on,
         message: 'killed',
+        fix: `kubectl get pod/cart-1 -n shop -o json | kubectl patch --local -f - -p '{"spec":{"nodeName":null,"ephemeralContainers":null,"containers":[{"name":"cart","resources":{"requests":{"memory":"'<REQUEST>'"}}}]}}' -o json | kubectl replace --force -f -`,
         text: 'container cart was OOMKilled at 2026-01-01T11:30:00Z, and it has no memory limit: its Node had no memory left',
       },
     ],
@@ -63,6 +66,7 @@ export default defineContract(check, {
       {
         on,
         message: 'killed',
+        fix: `kubectl get pod/cart-1 -n shop -o json | kubectl patch --local -f - -p '{"spec":{"nodeName":null,"ephemeralContainers":null,"resources":{"limits":{"memory":"'<LIMIT>'"}}}}' -o json | kubectl replace --force -f -`,
         text: 'container cart was OOMKilled at 2026-01-01T11:30:00Z, and the memory limit of its Pod is 1Gi',
       },
     ],
@@ -73,6 +77,7 @@ export default defineContract(check, {
       {
         on: 'Job shop/cart-import',
         message: 'podFailed',
+        fix: `kubectl get job/cart-import -n shop -o json | kubectl patch --local -f - -p '{"metadata":{"labels":{"controller-uid":null,"batch.kubernetes.io/controller-uid":null}},"spec":{"selector":null,"template":{"metadata":{"labels":{"controller-uid":null,"batch.kubernetes.io/controller-uid":null}},"spec":{"containers":[{"name":"cart","resources":{"limits":{"memory":"'<LIMIT>'"}}}]}}}}' -o json | kubectl replace --force -f -`,
         text: 'container cart was OOMKilled at 2026-01-01T11:30:00Z, so its Pod failed, and its memory limit is 256Mi',
       },
     ],
@@ -87,7 +92,7 @@ export default defineContract(check, {
     'fail-start-being-refused': [{ on, message: 'refused' }],
     'fail-sandbox-refused': [{ on, message: 'sandboxRefused' }],
     'fail-memory-limit-too-low': [{ on: 'Deployment memory-limit-too-low/cart', message: 'down' }],
-    'fail-cron-job-changed': [{ on: 'Pod shop/report-29454420-b', message: 'down' }],
+    'fail-cron-job-changed': [{ on: 'CronJob shop/report', message: 'down', fix: `kubectl patch cronjob/report -n shop -p '{"spec":{"jobTemplate":{"spec":{"template":{"spec":{"containers":[{"name":"report","resources":{"limits":{"cpu":null,"memory":"1Gi"}}}]}}}}}}' && kubectl delete job/report-29454420 -n shop` }],
   },
   notApplicable: ['na-deleted', 'na-failed-otherwise', 'na-failed-days-ago', 'na-succeeded'],
   inconclusive: [

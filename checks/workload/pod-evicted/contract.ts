@@ -15,6 +15,7 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'evicted',
+        look: 'kubectl describe pod/cart-5d9-1 -n shop',
         text: 'was Evicted from Node worker-1: The node was low on resource: memory.',
       },
     ],

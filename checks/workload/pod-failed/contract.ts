@@ -10,6 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'crashed',
+        look: 'kubectl logs pod/migrate -n shop -c migrate --tail=50',
         text: 'has failed, because container migrate terminated with exit code 3',
         evidence: [
           'container backup terminated at 2025-12-31T12:00:00Z with exit code 0; success',
@@ -19,7 +20,12 @@ export default defineContract(check, {
       },
     ],
     'fail-refused-by-kubelet': [
-      { on, message: 'ended', text: 'has failed: OutOfcpu: Pod was rejected: Node did not have enough resource: cpu' },
+      {
+        on,
+        message: 'ended',
+        look: 'kubectl describe pod/migrate -n shop',
+        text: 'has failed: OutOfcpu: Pod was rejected: Node did not have enough resource: cpu',
+      },
     ],
     'fail-node-shut-down': [{ on, message: 'ended' }],
     'fail-old-pod-with-lost-container': [{ on: 'Pod shop/web-1', message: 'ended' }],

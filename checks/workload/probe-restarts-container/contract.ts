@@ -23,6 +23,7 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'startup',
+        look: 'kubectl describe pod/cart-1 -n shop',
         text: 'container cart was killed 3 times within 1h, because its startup probe failed',
         evidence: [
           'on Node worker-1',
@@ -57,7 +58,7 @@ export default defineContract(check, {
     'fail-static-pod': [{ on: 'Pod shop/kube-apiserver-cp', message: 'startup' }],
     'fail-liveness-asks-backend': [{ on: 'Deployment liveness-asks-backend/cart', message: 'liveness' }],
     'fail-starts-too-slowly': [{ on: 'Deployment starts-too-slowly/cart', message: 'startup' }],
-    'fail-port-name-misspelt': [{ on: 'Pod shop/cart-1', message: 'startup' }],
+    'fail-port-name-misspelt': [{ on: 'Deployment shop/cart', message: 'startup', fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","startupProbe":{"httpGet":{"port":"admin"}}}]}}}}'` }],
   },
   notApplicable: ['na-deleted', 'na-finished', 'na-no-probe'],
   inconclusive: ['inconclusive-waiting-without-reason'],

@@ -11,6 +11,7 @@ export default defineContract(check, {
       {
         on,
         message: 'noneReady',
+        look: 'kubectl describe pod/cart-1 -n shop',
         evidence: [
           'on Node worker-1',
           'probe of container cart: GET :8080/ready, every 10s, timeout 1s, 3 failures',
@@ -23,6 +24,8 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'notReady',
+        fix: 'kubectl delete pod cart-5d9c7b-a -n shop',
+        look: 'kubectl logs pod/cart-5d9c7b-a -n shop -c cart --tail=50',
         text: 'is Running but not Ready: container cart fails its readiness probe',
       },
     ],
@@ -49,7 +52,13 @@ export default defineContract(check, {
     'fail-waits-for-service': [{ on, message: 'noneReady' }],
     'fail-initial-delay-over': [{ on, message: 'noneReady' }],
     'fail-readiness-path-gone': [{ on: 'Deployment readiness-path-gone/cart', message: 'noneReady' }],
-    'fail-wrong-port': [{ on: 'Pod shop/cart-1', message: 'noneReady' }],
+    'fail-wrong-port': [
+      {
+        on: 'Pod shop/cart-1',
+        message: 'noneReady',
+        fix: `kubectl get pod/cart-1 -n shop -o json | kubectl patch --local -f - -p '{"spec":{"nodeName":null,"ephemeralContainers":null,"containers":[{"name":"cart","readinessProbe":{"httpGet":{"port":80}}}]}}' -o json | kubectl replace --force -f -`,
+      },
+    ],
   },
   notApplicable: [
     'na-deleted',

@@ -49,12 +49,13 @@ export default defineContract(check, {
         message: 'notDeleted',
         text: 'has 2 Pods instead of 1, and cannot delete a Pod (FailedDelete): pods "cart-x" is forbidden: User "x" cannot delete resource "pods"',
       },
-      { on: 'Deployment shop/web', message: 'notDeleted' },
+      { on: 'Deployment shop/web', message: 'notDeleted', look: 'kubectl describe deployment/web -n shop' },
     ],
     'fail-stateful-set': [
       {
         on: 'StatefulSet shop/cart',
         message: 'refused',
+        look: 'kubectl get serviceaccount -n shop',
         text: 'has 0 of 3 Pods, and cannot create more (FailedCreate): its ServiceAccount is missing: create Pod cart-0 in StatefulSet cart failed error: pods "cart-0" is forbidden: error looking up service account shop/cart: serviceaccount "cart" not found',
       },
     ],
@@ -73,6 +74,7 @@ export default defineContract(check, {
       {
         on: 'Job shop/cart',
         message: 'refused',
+        look: 'kubectl get priorityclass',
         text: 'has 1 of 2 Pods, and cannot create more (FailedCreate): the PriorityClass is missing: Error creating: pods "cart-" is forbidden: no PriorityClass with name batch was found',
       },
     ],

@@ -13,9 +13,18 @@ export default defineContract(check, {
     'pass-standalone-replica-set',
   ],
   fail: {
-    'fail-none-available': [{ on, message: 'none', text: 'has 0 of 3 replicas available' }],
+    'fail-none-available': [
+      { on, message: 'none', look: 'kubectl describe deployment/web -n shop', text: 'has 0 of 3 replicas available' },
+    ],
     'fail-below-minimum': [{ on, message: 'belowMinimum', text: 'has 1 of 3 replicas (MinimumReplicasUnavailable)' }],
-    'fail-minimum-available': [{ on, message: 'short', text: 'has 2 of 3 replicas available' }],
+    'fail-minimum-available': [
+      {
+        on,
+        message: 'short',
+        look: 'kubectl describe pod/web-5d9c7b-c -n shop',
+        text: 'has 2 of 3 replicas available',
+      },
+    ],
     'fail-ratio-not-met': [{ on, message: 'belowMinimum' }],
     'fail-crash-loop-ready-a-minute-ago': [{ on, message: 'none' }],
     'fail-paused': [{ on, message: 'belowMinimum' }],
@@ -54,7 +63,9 @@ export default defineContract(check, {
       { on: 'Deployment shop-4/web', message: 'short' },
     ],
     'fail-second-lost-just-now': [{ on: 'StatefulSet shop/db', message: 'short' }],
-    'fail-no-pod-created': [{ on: 'ReplicaSet shop/web', message: 'none' }],
+    'fail-no-pod-created': [
+      { on: 'ReplicaSet shop/web', message: 'none', look: 'kubectl describe replicaset/web -n shop' },
+    ],
   },
   notApplicable: [
     'na-scaled-to-zero',

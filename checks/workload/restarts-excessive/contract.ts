@@ -10,6 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'often',
+        look: 'kubectl logs pod/cart -n shop -c cart --tail=50',
         text: 'container cart has restarted 7 times since 2026-01-01T10:37:00Z, more often than 5 in 1h',
       },
     ],
@@ -17,6 +18,7 @@ export default defineContract(check, {
       {
         on,
         message: 'often',
+        look: 'kubectl logs pod/cart -n shop -c cart --tail=50 --previous',
         text: 'container cart has restarted 6 times since 2026-01-01T11:10:00Z, more often than 5 in 1h',
         evidence: ['container cart terminated at 2026-01-01T11:49:50Z with exit code 1; an application error'],
       },

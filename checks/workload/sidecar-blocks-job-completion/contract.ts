@@ -17,6 +17,7 @@ export default defineContract(check, {
       {
         on,
         message: 'blocked',
+        look: 'kubectl logs pod/import-x -n shop -c proxy --tail=50',
         text: 'does not complete: container import has Completed, but container proxy is still running',
         evidence: ['activeDeadlineSeconds is not set', 'container proxy runs image (unknown)'],
       },

@@ -10,6 +10,7 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'notGivenUp',
+        look: 'kubectl describe pod/cart-5d9c7b-a -n shop',
         text: 'is stuck in Terminating since 2026-01-01T11:50:00Z: Node worker-1 has not completed the deletion',
         evidence: [
           'owner: ReplicaSet, phase: Running',
@@ -18,11 +19,14 @@ export default defineContract(check, {
         ],
       },
     ],
-    'fail-node-lost': [{ on: 'StatefulSet shop/db', message: 'notGivenUp' }],
+    'fail-node-lost': [
+      { on: 'StatefulSet shop/db', message: 'notGivenUp', look: 'journalctl -u kubelet -n 100 --no-pager' },
+    ],
     'fail-held-by-finalizer': [
       {
         on,
         message: 'heldByFinalizers',
+        fix: `kubectl patch pod cart-1 -n shop --type=merge -p '{"metadata":{"finalizers":null}}'`,
         text: 'is stuck in Terminating since 2026-01-01T11:50:00Z, blocked by finalizer example.com/hold',
       },
     ],
