@@ -28,7 +28,13 @@ export default defineContract(check, {
       { on, message: 'unserved' },
       { on, message: 'unserved' },
     ],
-    'fail-target-port-in-argument': [{ on: 'Deployment shop/cart', message: 'unserved', fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","args":["--stock-addr=stock:80"]}]}}}}'` }],
+    'fail-target-port-in-argument': [
+      {
+        on: 'Deployment shop/cart',
+        message: 'unserved',
+        fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","args":["--stock-addr=stock:80"]}]}}}}'`,
+      },
+    ],
   },
   notApplicable: ['na-finished'],
   inconclusive: ['inconclusive-no-container'],

@@ -56,8 +56,20 @@ export default defineContract(check, {
       },
       { on: pod, message: 'keyMissing' },
     ],
-    'fail-name-misspelt': [{ on: 'Deployment shop/cart', message: 'missing', fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","env":[{"name":"DB_PASSWORD","valueFrom":{"secretKeyRef":{"name":"cartdb","key":"password"}}}]}]}}}}'` }],
-    'fail-key-misspelt': [{ on: 'Deployment shop/cart', message: 'keyMissing', fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","env":[{"name":"DB_PASSWORD","valueFrom":{"secretKeyRef":{"name":"cart-db","key":"PASSWORD"}}}]}]}}}}'` }],
+    'fail-name-misspelt': [
+      {
+        on: 'Deployment shop/cart',
+        message: 'missing',
+        fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","env":[{"name":"DB_PASSWORD","valueFrom":{"secretKeyRef":{"name":"cartdb","key":"password"}}}]}]}}}}'`,
+      },
+    ],
+    'fail-key-misspelt': [
+      {
+        on: 'Deployment shop/cart',
+        message: 'keyMissing',
+        fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","env":[{"name":"DB_PASSWORD","valueFrom":{"secretKeyRef":{"name":"cart-db","key":"PASSWORD"}}}]}]}}}}'`,
+      },
+    ],
   },
   notApplicable: ['na-finished', 'na-deleted', 'na-on-no-node'],
   healthyWithout: {

@@ -26,7 +26,9 @@ export default defineContract(check, {
     'fail-all-variables': [{ on, message: 'stale' }],
     'fail-single-file': [{ on, message: 'stale' }],
     'fail-sub-path-expr': [{ on, message: 'stale' }],
-    'fail-pod-of-deployment': [{ on: 'Deployment shop/cart', message: 'stale', fix: "kubectl rollout restart deployment/cart -n shop" }],
+    'fail-pod-of-deployment': [
+      { on: 'Deployment shop/cart', message: 'stale', fix: 'kubectl rollout restart deployment/cart -n shop' },
+    ],
   },
   notApplicable: ['na-checksum', 'na-kube-system', 'na-finished', 'na-being-deleted'],
   inconclusive: ['inconclusive-changed-just-now', 'inconclusive-no-managed-fields'],

@@ -73,8 +73,20 @@ export default defineContract(check, {
     'fail-node-says-nothing': [{ on, message: 'full' }],
     'fail-request-too-large': [{ on: 'Deployment request-too-large/report', message: 'neverFits' }],
     'fail-negative-priority-never-fits': [{ on: 'Pod shop/filler-1', message: 'neverFits' }],
-    'fail-old-pod-in-the-way': [{ on: 'Deployment shop/cart', message: 'full', fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'` }],
-    'fail-new-pod-larger-than-old': [{ on: 'Deployment shop/cart', message: 'full', fix: "kubectl set resources deployment/cart -n shop -c cart --requests=cpu=<REQUEST>" }],
+    'fail-old-pod-in-the-way': [
+      {
+        on: 'Deployment shop/cart',
+        message: 'full',
+        fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'`,
+      },
+    ],
+    'fail-new-pod-larger-than-old': [
+      {
+        on: 'Deployment shop/cart',
+        message: 'full',
+        fix: 'kubectl set resources deployment/cart -n shop -c cart --requests=cpu=<REQUEST>',
+      },
+    ],
   },
   notApplicable: [
     'na-scheduled',

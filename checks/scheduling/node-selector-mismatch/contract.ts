@@ -63,9 +63,19 @@ export default defineContract(check, {
     'fail-no-node': [{ on, message: 'noMatch' }],
     'fail-node-label-missing': [{ on: 'Deployment node-label-missing/db', message: 'noMatch' }],
     'fail-no-term': [{ on, message: 'noMatch' }],
-    'fail-label-removed': [{ on: 'Deployment shop/cart', message: 'noMatch', fix: "kubectl label nodes worker-1 disk=ssd" }],
-    'fail-key-misspelt': [{ on: 'Deployment shop/cart', message: 'noMatch', fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"affinity":{"nodeAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":{"nodeSelectorTerms":[{"matchExpressions":[{"key":"disktype","operator":"In","values":["ssd"]}]}]}}}}}}}'` }],
-    'fail-zone-without-nodes': [{ on: 'Deployment shop/cart', message: 'noMatch', fix: null, look: "kubectl get nodes --show-labels" }],
+    'fail-label-removed': [
+      { on: 'Deployment shop/cart', message: 'noMatch', fix: 'kubectl label nodes worker-1 disk=ssd' },
+    ],
+    'fail-key-misspelt': [
+      {
+        on: 'Deployment shop/cart',
+        message: 'noMatch',
+        fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"affinity":{"nodeAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":{"nodeSelectorTerms":[{"matchExpressions":[{"key":"disktype","operator":"In","values":["ssd"]}]}]}}}}}}}'`,
+      },
+    ],
+    'fail-zone-without-nodes': [
+      { on: 'Deployment shop/cart', message: 'noMatch', fix: null, look: 'kubectl get nodes --show-labels' },
+    ],
   },
   notApplicable: ['na-no-wish', 'na-preference', 'na-scheduled-by-name', 'na-gated', 'na-deleted', 'na-finished'],
   inconclusive: ['inconclusive-within-grace', 'inconclusive-not-looked-at'],

@@ -22,7 +22,13 @@ export default defineContract(check, {
     'fail-topology-spread': [
       { on, message: 'unsatisfied', text: 'is unschedulable: its topology spread constraints exclude 1 Node' },
     ],
-    'fail-old-pod-in-the-way': [{ on: 'Deployment shop/cart', message: 'unsatisfied', fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'` }],
+    'fail-old-pod-in-the-way': [
+      {
+        on: 'Deployment shop/cart',
+        message: 'unsatisfied',
+        fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'`,
+      },
+    ],
     'fail-old-pod-on-cordoned-node': [{ on: 'Deployment shop/cart', message: 'unsatisfied', fix: null }],
   },
   notApplicable: ['na-no-scheduler', 'na-has-node', 'na-being-deleted', 'na-waits-for-spare-room'],

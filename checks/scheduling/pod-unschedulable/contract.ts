@@ -41,7 +41,13 @@ export default defineContract(check, {
     'fail-no-volume-fits': [{ on: 'Deployment no-volume-fits/db', message: 'unschedulable' }],
     'fail-all-workers-tainted': [{ on: 'Deployment all-workers-tainted/search', message: 'unschedulable' }],
     'fail-negative-priority-without-claim': [{ on: 'Pod shop/filler-1', message: 'unschedulable' }],
-    'fail-old-pod-has-host-port': [{ on: 'Deployment shop/cart', message: 'unschedulable', fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'` }],
+    'fail-old-pod-has-host-port': [
+      {
+        on: 'Deployment shop/cart',
+        message: 'unschedulable',
+        fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":1}}}}'`,
+      },
+    ],
   },
   notApplicable: [
     'na-scheduled',

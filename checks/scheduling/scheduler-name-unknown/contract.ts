@@ -17,7 +17,13 @@ export default defineContract(check, {
     'fail-scheduler-removed': [
       { on, message: 'unknown', evidence: ['gpu-scheduler last scheduled a Pod at 2026-01-01T11:00:00Z'] },
     ],
-    'fail-misspelt': [{ on: 'Deployment shop/cart', message: 'unknown', fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"schedulerName":"default-scheduler"}}}}'` }],
+    'fail-misspelt': [
+      {
+        on: 'Deployment shop/cart',
+        message: 'unknown',
+        fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"schedulerName":"default-scheduler"}}}}'`,
+      },
+    ],
   },
   notApplicable: ['na-default-scheduler', 'na-known-scheduler', 'na-scheduled', 'na-being-deleted'],
   inconclusive: ['inconclusive-created-just-now'],

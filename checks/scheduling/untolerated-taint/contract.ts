@@ -24,8 +24,16 @@ export default defineContract(check, {
     'fail-time-added': [{ on: 'Pod shop/web-1', message: 'allTainted' }],
     'fail-all-workers-tainted': [{ on: 'Deployment all-workers-tainted/search', message: 'allTainted' }],
     'fail-no-fargate-profile': [{ on: 'Pod shop/web-1', message: 'onlyFargate', fix: null }],
-    'fail-node-tainted-later': [{ on: 'Deployment shop/cart', message: 'allTainted', fix: "kubectl taint nodes worker-1 dedicated:NoSchedule-" }],
-    'fail-toleration-forgotten': [{ on: 'Deployment shop/cart', message: 'allTainted', fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"spot","operator":"Exists"},{"key":"dedicated","value":"db","effect":"NoSchedule"}]}}}}'` }],
+    'fail-node-tainted-later': [
+      { on: 'Deployment shop/cart', message: 'allTainted', fix: 'kubectl taint nodes worker-1 dedicated:NoSchedule-' },
+    ],
+    'fail-toleration-forgotten': [
+      {
+        on: 'Deployment shop/cart',
+        message: 'allTainted',
+        fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"tolerations":[{"key":"spot","operator":"Exists"},{"key":"dedicated","value":"db","effect":"NoSchedule"}]}}}}'`,
+      },
+    ],
   },
   notApplicable: ['na-pod-alone', 'na-scheduled', 'na-no-matching-node', 'na-deleted', 'na-scheduling-gate'],
   inconclusive: ['inconclusive-within-grace'],

@@ -76,7 +76,14 @@ export default defineContract(check, {
     ],
     'fail-hook-before-create': [{ on, message: 'notCreated' }],
     'fail-sidecar-after-initialized': [{ on, message: 'notStarted' }],
-    'fail-cron-job-changed': [{ on: 'CronJob shop/report', message: 'notStarted', fix: `kubectl patch cronjob/report -n shop -p '{"spec":{"jobTemplate":{"spec":{"template":{"spec":{"containers":[{"name":"report","command":["report"]}]}}}}}}' && kubectl delete job/report-29454420 -n shop`, look: "kubectl describe pod/report-29454420-b -n shop" }],
+    'fail-cron-job-changed': [
+      {
+        on: 'CronJob shop/report',
+        message: 'notStarted',
+        fix: `kubectl patch cronjob/report -n shop -p '{"spec":{"jobTemplate":{"spec":{"template":{"spec":{"containers":[{"name":"report","command":["report"]}]}}}}}}' && kubectl delete job/report-29454420 -n shop`,
+        look: 'kubectl describe pod/report-29454420-b -n shop',
+      },
+    ],
     'fail-runtime-timed-out': [
       { on: 'Pod shop/cart-1', message: 'notCreated', fix: null, look: 'kubectl describe pod/cart-1 -n shop' },
     ],

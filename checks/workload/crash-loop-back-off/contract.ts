@@ -37,8 +37,22 @@ export default defineContract(check, {
       },
     ],
     'fail-terminated-for-a-moment': [{ on: 'Pod shop/cart-1', message: 'flapping' }],
-    'fail-cron-job-changed': [{ on: 'CronJob shop/report', message: 'backOff', fix: `kubectl patch cronjob/report -n shop -p '{"spec":{"jobTemplate":{"spec":{"template":{"spec":{"containers":[{"name":"report","args":null}]}}}}}}' && kubectl delete job/report-29454420 -n shop`, look: "kubectl logs pod/report-29454420-b -n shop -c report --tail=50" }],
-    'fail-cron-job-changed-again': [{ on: 'CronJob shop/report', message: 'backOff', fix: null, look: "kubectl logs pod/report-29454420-b -n shop -c report --tail=50" }],
+    'fail-cron-job-changed': [
+      {
+        on: 'CronJob shop/report',
+        message: 'backOff',
+        fix: `kubectl patch cronjob/report -n shop -p '{"spec":{"jobTemplate":{"spec":{"template":{"spec":{"containers":[{"name":"report","args":null}]}}}}}}' && kubectl delete job/report-29454420 -n shop`,
+        look: 'kubectl logs pod/report-29454420-b -n shop -c report --tail=50',
+      },
+    ],
+    'fail-cron-job-changed-again': [
+      {
+        on: 'CronJob shop/report',
+        message: 'backOff',
+        fix: null,
+        look: 'kubectl logs pod/report-29454420-b -n shop -c report --tail=50',
+      },
+    ],
   },
   notApplicable: ['na-finished', 'na-deleted'],
   inconclusive: [

@@ -120,7 +120,13 @@ export default defineContract(check, {
         text: 'image registry.example.com/shop/certificates:2 of container web cannot be pulled: pull QPS exceeded',
       },
     ],
-    'fail-cron-job-changed': [{ on: 'CronJob shop/report', message: 'notPulled', fix: `kubectl patch cronjob/report -n shop -p '{"spec":{"jobTemplate":{"spec":{"template":{"spec":{"containers":[{"name":"report","image":"lab/box:1"}]}}}}}}' && kubectl delete job/report-29454420 -n shop` }],
+    'fail-cron-job-changed': [
+      {
+        on: 'CronJob shop/report',
+        message: 'notPulled',
+        fix: `kubectl patch cronjob/report -n shop -p '{"spec":{"jobTemplate":{"spec":{"template":{"spec":{"containers":[{"name":"report","image":"lab/box:1"}]}}}}}}' && kubectl delete job/report-29454420 -n shop`,
+      },
+    ],
     'fail-image-of-running-pod-changed': [
       {
         on: 'Pod shop/cart-1',

@@ -87,8 +87,16 @@ export default defineContract(check, {
     'fail-liveness-failed-once': [{ on: 'Deployment liveness-failed-once/cart', message: 'killed' }],
     'fail-event-without-time': [{ on, message: 'failing' }],
     'fail-sigkill-not-recorded': [{ on, message: 'killed' }],
-    'fail-wrong-port': [{ on: 'Deployment shop/cart', message: 'killed', fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","livenessProbe":{"httpGet":{"port":80}}}]}}}}'` }],
-    'fail-undeclared-port-answers': [{ on: 'Deployment shop/cart', message: 'killed', fix: null, look: "kubectl describe pod/cart-1 -n shop" }],
+    'fail-wrong-port': [
+      {
+        on: 'Deployment shop/cart',
+        message: 'killed',
+        fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","livenessProbe":{"httpGet":{"port":80}}}]}}}}'`,
+      },
+    ],
+    'fail-undeclared-port-answers': [
+      { on: 'Deployment shop/cart', message: 'killed', fix: null, look: 'kubectl describe pod/cart-1 -n shop' },
+    ],
   },
   notApplicable: ['na-deleted', 'na-finished', 'na-no-liveness-probe'],
   inconclusive: ['inconclusive-end-not-recorded', 'inconclusive-no-status-of-container'],

@@ -92,7 +92,13 @@ export default defineContract(check, {
     'fail-start-being-refused': [{ on, message: 'refused' }],
     'fail-sandbox-refused': [{ on, message: 'sandboxRefused' }],
     'fail-memory-limit-too-low': [{ on: 'Deployment memory-limit-too-low/cart', message: 'down' }],
-    'fail-cron-job-changed': [{ on: 'CronJob shop/report', message: 'down', fix: `kubectl patch cronjob/report -n shop -p '{"spec":{"jobTemplate":{"spec":{"template":{"spec":{"containers":[{"name":"report","resources":{"limits":{"cpu":null,"memory":"1Gi"}}}]}}}}}}' && kubectl delete job/report-29454420 -n shop` }],
+    'fail-cron-job-changed': [
+      {
+        on: 'CronJob shop/report',
+        message: 'down',
+        fix: `kubectl patch cronjob/report -n shop -p '{"spec":{"jobTemplate":{"spec":{"template":{"spec":{"containers":[{"name":"report","resources":{"limits":{"cpu":null,"memory":"1Gi"}}}]}}}}}}' && kubectl delete job/report-29454420 -n shop`,
+      },
+    ],
   },
   notApplicable: ['na-deleted', 'na-failed-otherwise', 'na-failed-days-ago', 'na-succeeded'],
   inconclusive: [

@@ -58,7 +58,13 @@ export default defineContract(check, {
     'fail-static-pod': [{ on: 'Pod shop/kube-apiserver-cp', message: 'startup' }],
     'fail-liveness-asks-backend': [{ on: 'Deployment liveness-asks-backend/cart', message: 'liveness' }],
     'fail-starts-too-slowly': [{ on: 'Deployment starts-too-slowly/cart', message: 'startup' }],
-    'fail-port-name-misspelt': [{ on: 'Deployment shop/cart', message: 'startup', fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","startupProbe":{"httpGet":{"port":"admin"}}}]}}}}'` }],
+    'fail-port-name-misspelt': [
+      {
+        on: 'Deployment shop/cart',
+        message: 'startup',
+        fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"cart","startupProbe":{"httpGet":{"port":"admin"}}}]}}}}'`,
+      },
+    ],
   },
   notApplicable: ['na-deleted', 'na-finished', 'na-no-probe'],
   inconclusive: ['inconclusive-waiting-without-reason'],
