@@ -121,7 +121,8 @@ function chooseRepair({ commands, confidence }: ObjectFinding, found: FoundChang
   const fix = found?.undo?.fix;
   if (!fix || (confidence === 'suspected' && deletes(fix))) return commands;
   if (isComplete(commands) && !found.change.revision?.isFromReady) return commands;
-  const isApplied = found.change.source === 'revision' && /^kubectl(?:-client-side-apply)?$/.test(found.change.by ?? '');
+  const isApplied =
+    found.change.source === 'revision' && /^kubectl(?:-client-side-apply)?$/.test(found.change.by ?? '');
   const advice = isApplied ? 'Correct the manifest too, or the next apply repeats the change.' : undefined;
   return { ...found.undo, look: commands?.look, advice };
 }

@@ -116,7 +116,10 @@ export async function runScenario(
         isRecorded: options.isRecorded && phase === 'fault',
       });
       const run = options.others ? withoutOthers(whole, options.others) : whole;
-      const problems = phase === 'fault' ? disagreements(scenario, cluster.name, run) : unhealthy(phase === 'fix' ? withoutDrift(run) : run);
+      const problems =
+        phase === 'fault'
+          ? disagreements(scenario, cluster.name, run)
+          : unhealthy(phase === 'fix' ? withoutDrift(run) : run);
       if (problems.length > 0) return problems;
       for (const trial of phase === 'fault' ? trials(run) : []) await runPrinted(trial, options.kind, options.signal);
       runs[phase] = run;
@@ -164,10 +167,8 @@ function stepsOf(
     },
     async fix() {
       for (const fix of fixes()) await runPrinted(fix, options.kind, options.signal);
-      await tools.eventually('a cluster that works', async () => {
-        await assertClusterWorks(tools);
-        return await scenario.works?.(tools);
-      });
+      await tools.eventually('a cluster that works', () => assertClusterWorks(tools));
+      await tools.eventually('the step works', async () => await scenario.works?.(tools));
     },
     async repair() {
       if (scenario.repair) {
@@ -204,12 +205,14 @@ function toolsFor(
       const deadline = Date.now() + 120_000;
       let lastError: unknown = `${what} was false`;
       while (Date.now() < deadline) {
+        const started = Date.now();
         const result = await step().catch((error: unknown) => {
           lastError = error;
           return false;
         });
         if (result !== false) return;
-        await sleep(500, undefined, { signal });
+        // The pause is as long as the step, so that several scenarios do not overload the machine.
+        await sleep(Math.min(Math.max(500, Date.now() - started), 5_000), undefined, { signal });
       }
       throw new Error(`timed out after 120s waiting for ${what}: ${messageOf(lastError)}`);
     },

@@ -1,7 +1,7 @@
 import stringWidth from 'string-width';
 import t from 'tap';
-import { loadReporter } from '../../src/reporters/index.ts';
 import { console } from '../../src/reporters/console.ts';
+import { loadReporter } from '../../src/reporters/index.ts';
 import type { Cause } from '../../src/results/cause.ts';
 import type { RunEvent } from '../../src/results/event.ts';
 import type { Finding } from '../../src/results/result.ts';
@@ -162,12 +162,31 @@ const print = (events: readonly RunEvent[], verbose = false): Promise<string> =>
 
 t.test('each format shows the change and the commands, and the console wraps no command', async t => {
   const [command, look] = ['patch', 'get'].map(verb => `kubectl ${verb}${' word'.repeat(30)}`) as [string, string];
-  const change = { on: { kind: 'Node', name: 'b' }, source: 'history', by: 'ops', fields: [{ path: 'spec.a', from: '1', to: '2' }], count: 1 } as const;
-  const events = runWith([finding('is cordoned', { change, look, advice: 'Think.', fix: { command, node: 'a', warning: 'Costs.' } })]);
-  const lines = ['Node b changed by ops, after the earlier recording: a 1 to 2', 'Think.', look, 'warning: Costs.', 'On Node a:', command];
+  const change = {
+    on: { kind: 'Node', name: 'b' },
+    source: 'history',
+    by: 'ops',
+    fields: [{ path: 'spec.a', from: '1', to: '2' }],
+    count: 1,
+  } as const;
+  const events = runWith([
+    finding('is cordoned', { change, look, advice: 'Think.', fix: { command, node: 'a', warning: 'Costs.' } }),
+  ]);
+  const lines = [
+    'Node b changed by ops, after the earlier recording: a 1 to 2',
+    'Think.',
+    look,
+    'warning: Costs.',
+    'On Node a:',
+    command,
+  ];
   for (const name of ['console', 'junit', 'sarif', 'markdown', 'html', 'github', 'gitlab'] as const) {
     const report = await text((await loadReporter(name))(stream(events), { color: false, width: 80 }));
-    t.same(lines.filter(line => !report.includes(line)), [], name);
+    t.same(
+      lines.filter(line => !report.includes(line)),
+      [],
+      name,
+    );
   }
 });
 

@@ -96,7 +96,9 @@ export function examinePoisoned(seed: number): Promise<readonly PoisonedCheck[]>
 }
 
 /** Runs each built-in check on its failing fixtures. */
-export async function examineFixtures(change = (objects: readonly RawObject[]) => objects): Promise<readonly PoisonedCheck[]> {
+export async function examineFixtures(
+  change = (objects: readonly RawObject[]) => objects,
+): Promise<readonly PoisonedCheck[]> {
   const all: PoisonedCheck[] = [];
   for (const id of Object.keys(builtin.checks)) {
     const { check, contract }: Proven = (await import(join(compiledChecks, id, 'contract.js'))).default;

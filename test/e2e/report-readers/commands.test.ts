@@ -29,11 +29,18 @@ for (const program of ['kubectl', 'helm', 'kubeadm'])
     for (const [first, ...all] of commands.flatMap(({ words }) => programsIn(words))) {
       if (first !== program) continue;
       const words = all.includes('--') ? all.slice(0, all.indexOf('--')) : all;
-      const args = words.map(word => (typeof word === 'string' ? word : word.parts.map(part => (typeof part === 'string' ? part : '1')).join('')));
-      const shape = args.map((arg, i) => (typeof words[i] === 'string' || arg.startsWith('-') ? arg.replace(/=.*/, '') : ''));
+      const args = words.map(word =>
+        typeof word === 'string' ? word : word.parts.map(part => (typeof part === 'string' ? part : '1')).join(''),
+      );
+      const shape = args.map((arg, i) =>
+        typeof words[i] === 'string' || arg.startsWith('-') ? arg.replace(/=.*/, '') : '',
+      );
       byShape.set(shape.filter(Boolean).join(' '), args);
     }
     t.ok(byShape.size > 0);
     t.ok(complaintOf(program, ['version', '--typo']), 'an unknown flag is noticed');
-    t.same([...byShape.values()].flatMap(args => complaintOf(program, args) ?? []), []);
+    t.same(
+      [...byShape.values()].flatMap(args => complaintOf(program, args) ?? []),
+      [],
+    );
   });

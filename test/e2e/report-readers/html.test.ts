@@ -21,7 +21,16 @@ const guide = {
 const fix = { command: `kubectl patch service/a -p '{"a":"${'<b>  '.repeat(30)}"}'` };
 /** Each check with its entry of the catalogue, and each finding with a command. */
 const explained = everyVerdict.map(event =>
-  event.type === 'check' ? { ...event, result: { ...event.result, check: { ...event.result.check, guide }, findings: event.result.findings.map(finding => ({ ...finding, fix })) } } : event,
+  event.type === 'check'
+    ? {
+        ...event,
+        result: {
+          ...event.result,
+          check: { ...event.result.check, guide },
+          findings: event.result.findings.map(finding => ({ ...finding, fix })),
+        },
+      }
+    : event,
 );
 
 /** By path. */
