@@ -40,8 +40,10 @@ export { type Distribution, distributionOf, isEksAutoMode } from './distribution
 export * from './dns.ts';
 export * from './etcd.ts';
 export * from './failed-requests.ts';
+export * from './flag-names.ts';
 export * from './kube-proxy-config.ts';
 export * from './kubeadm.ts';
+export * from './kubelet-repairs.ts';
 export * from './kubelet-settings.ts';
 export * from './leaving-nodes.ts';
 export * from './logs.ts';

@@ -22,6 +22,8 @@ export const isControlPlaneNode = ({ metadata: { labels = {} } }: Node): boolean
 // `kubefault/sdk/nodes` is a released path of this function.
 export { isVirtualNode } from './distributions.ts';
 
+import type { Repair } from './commands.ts';
+
 /** Does the Node say that it is not Ready, or has its kubelet stopped to report? A Node without the condition counts as Ready. */
 export const isUnready = (node: Node): boolean => ['False', 'Unknown'].includes(condition(node, 'Ready')?.status ?? '');
 
@@ -112,7 +114,10 @@ interface PressureContext extends Pick<Reader<typeof Node>, 'derive'> {
   readonly report: (
     message: 'pressed',
     data: { readonly message: string },
-    at: { readonly instead: () => readonly ['everywhere', { readonly message: string }] | undefined },
+    at: {
+      readonly instead: () => readonly ['everywhere', { readonly message: string }] | undefined;
+      readonly repair: (() => Repair) | undefined;
+    },
   ) => void;
   readonly skip: (reason: string) => void;
   readonly cannotTell: (reason: string) => void;
@@ -127,6 +132,7 @@ export function nodePressure(
   type: 'MemoryPressure' | 'DiskPressure' | 'PIDPressure',
   taint: string,
   events: readonly string[],
+  repair?: (node: Node) => Repair,
 ) {
   const isPressed = (node: Node): boolean => condition(node, type)?.status === 'True';
   /** Would the Node take new Pods if it had no pressure? */
@@ -146,7 +152,7 @@ export function nodePressure(
         // If no other Node can take Pods, the pressure is more severe.
         const instead = () =>
           canTakePods(node) && derive(isEverywhere) ? (['everywhere', { message }] as const) : undefined;
-        report('pressed', { message }, { instead });
+        report('pressed', { message }, { instead, repair: repair && (() => repair(node)) });
       } else if (found?.status === 'Unknown') skip('has stopped posting its status');
       else if (!found && !condition(node, 'Ready')) skip('has never posted its status');
       // A virtual kubelet reports only some of the conditions of a real kubelet.

@@ -1,6 +1,7 @@
 import { NodeSettings } from 'kubefault/documents';
 import { Node } from 'kubefault/resources';
 import { defineCheck, isUnready, kubeletSetting, minorVersion, settingsOfMachine } from 'kubefault/sdk';
+import { useSystemd } from './repair.ts';
 
 export default defineCheck({
   version: 2,
@@ -20,7 +21,7 @@ export default defineCheck({
     },
   },
   repair:
-    'Set cgroupDriver: {runtime} in /var/lib/kubelet/config.yaml on Node {object.name}. Drain the Node, then restart the kubelet.',
+    'Drain Node {object.name}. Give the kubelet (cgroupDriver) and containerd (SystemdCgroup) the same driver, and restart both. On a machine with systemd, choose systemd.',
 
   examine(node, { cannotTell, derive, read, report, skip }) {
     const { containerRuntimeVersion = '', kubeletVersion } = node.status?.nodeInfo ?? {};
@@ -36,6 +37,11 @@ export default defineCheck({
     const kubelet = kubeletSetting(settings, 'cgroupDriver');
     if (!kubelet || !runtimeCgroups) return skip('does not configure its kubelet and containerd in the usual places');
     const runtime = /SystemdCgroup\s*=\s*true/.test(runtimeCgroups) ? 'systemd' : 'cgroupfs';
-    if (kubelet !== runtime) report(isUnready(node) ? 'stopped' : 'different', { kubelet, runtime });
+    if (kubelet !== runtime)
+      report(
+        isUnready(node) ? 'stopped' : 'different',
+        { kubelet, runtime },
+        { repair: () => useSystemd(node, settings) },
+      );
   },
 });

@@ -1,6 +1,7 @@
 import { Lease, Node, Pod } from 'kubefault/resources';
 import {
   defineCheck,
+  describe,
   formatReadiness,
   isLive,
   lastManaged,
@@ -42,7 +43,11 @@ export default defineCheck({
     if (!nodes.some(({ metadata }) => metadata.name === node.metadata.name)) return;
     // The kubelet and kubectl set the taint without a time. The Node can be much older than the taint.
     const since = lastManaged(node.metadata, 'spec');
-    report('uninitialized', {}, { since, hasHealthyPeer: () => !includesEveryWorker });
+    report(
+      'uninitialized',
+      {},
+      { since, hasHealthyPeer: () => !includesEveryWorker, repair: () => ({ look: describe(node) }) },
+    );
   },
 
   *evidence(node, { list }) {

@@ -1,5 +1,14 @@
 import { Node } from 'kubefault/resources';
-import { condition, defineCheck, excerpt, runtimeServiceOf } from 'kubefault/sdk';
+import {
+  condition,
+  defineCheck,
+  describe,
+  excerpt,
+  type Repair,
+  restartUnit,
+  showJournal,
+  unitOfRuntime,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -17,10 +26,10 @@ export default defineCheck({
     slow: {
       text: 'is NotReady, because its container runtime takes minutes to list containers: {message}',
       repair:
-        'crictl ps -a | wc -l; df -h; top  # on Node {object.name}: look for many dead containers, a full disk or high load',
+        'Look for many dead containers, a full disk or a high load on Node {object.name}. Then restart the container runtime.',
     },
   },
-  repair: 'systemctl restart {runtime}; journalctl -u {runtime} -n 100  # on Node {object.name}',
+  repair: 'Restart the container runtime on Node {object.name}. If the runtime stops again, its log has the reason.',
   causedBy: {
     'node/filesystem-nearly-full': 'same-node',
     'node/system-oom': 'same-node',
@@ -33,11 +42,18 @@ export default defineCheck({
     if (ready.status === 'Unknown') return skip('has stopped posting its status');
     if (ready.status === 'True') return;
     if (ready.message === undefined) return cannotTell('does not report why it is NotReady');
-    const data = { message: excerpt(ready.message), runtime: runtimeServiceOf(node) };
+    const data = { message: excerpt(ready.message) };
     if (/container runtime (is down|status check)|failed to get runtime status/i.test(ready.message))
-      report('down', data);
-    else if (/PLEG is not healthy/i.test(ready.message)) report('slow', data);
+      report('down', data, { repair: () => restartRuntime(node) });
+    else if (/PLEG is not healthy/i.test(ready.message))
+      report('slow', data, { repair: () => ({ look: restartRuntime(node).look }) });
   },
 
   evidence: ({ status }) => [`runtime ${status?.nodeInfo?.containerRuntimeVersion ?? '(unknown)'}`],
 });
+
+function restartRuntime(node: Node): Repair {
+  const { name } = node.metadata;
+  const unit = unitOfRuntime(node);
+  return unit ? { fix: restartUnit(name, unit), look: showJournal(name, unit) } : { look: describe(node) };
+}

@@ -1,6 +1,6 @@
 import { EventsOf } from 'kubefault/documents';
 import { Node, Pod } from 'kubefault/resources';
-import { defineCheck, nodePressure } from 'kubefault/sdk';
+import { command, defineCheck, lookOnMachine, nodePressure } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 3,
@@ -18,13 +18,12 @@ export default defineCheck({
       severity: 'high',
     },
   },
-  repair:
-    'du -xsh /var/lib/kubelet/pods/* /var/lib/containerd /var/log/* | sort -h | tail  # on Node {object.name}: shows what fills the disk',
+  repair: 'Remove what fills the disk, or enlarge the disk. The usual causes are images, logs and emptyDir volumes.',
   causedBy: { 'node/filesystem-nearly-full': 'same-node' },
-  ...nodePressure('DiskPressure', 'node.kubernetes.io/disk-pressure', [
-    'EvictionThresholdMet',
-    'FreeDiskSpaceFailed',
-    'ImageGCFailed',
-    'ContainerGCFailed',
-  ]),
+  ...nodePressure(
+    'DiskPressure',
+    'node.kubernetes.io/disk-pressure',
+    ['EvictionThresholdMet', 'FreeDiskSpaceFailed', 'ImageGCFailed', 'ContainerGCFailed'],
+    node => ({ look: lookOnMachine(node, command`du -xh -d 3 /var/lib /var/log | sort -h | tail -n 20`) }),
+  ),
 });

@@ -1,5 +1,5 @@
 import { Node } from 'kubefault/resources';
-import { defineCheck, groupBy, isBeingDeleted, isVirtualNode, type Reader, toRef } from 'kubefault/sdk';
+import { command, defineCheck, groupBy, isBeingDeleted, isVirtualNode, type Reader, toRef } from 'kubefault/sdk';
 
 const fields = ['machineID', 'systemUUID'] as const;
 
@@ -45,7 +45,14 @@ export default defineCheck({
       report(
         'shared',
         { field, value, others: names },
-        { key: field, since: created.at(-1), related: others.map(toRef) },
+        {
+          key: field,
+          since: created.at(-1),
+          related: others.map(toRef),
+          repair: () => ({
+            look: command`kubectl get nodes -o custom-columns=NAME:.metadata.name,ID:.status.nodeInfo.${field}`,
+          }),
+        },
       );
     }
   },

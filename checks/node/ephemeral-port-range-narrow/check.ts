@@ -1,6 +1,9 @@
 import { NodeSettings } from 'kubefault/documents';
 import { Node } from 'kubefault/resources';
-import { defineCheck, settingsOfMachine } from 'kubefault/sdk';
+import { command, defineCheck, onNode, type Repair, settingsOfMachine } from 'kubefault/sdk';
+
+/** The default of Linux. The range begins above the default range of NodePorts. */
+const defaultRange = { from: 32_768, to: 60_999 };
 
 export default defineCheck({
   version: 2,
@@ -27,11 +30,12 @@ export default defineCheck({
     used: {
       text: 'uses {used} of its {count} ephemeral ports',
       severity: 'high',
-      repair: 'ss -tan  # on Node {object.name}: find the program with most connections, and let it reuse them',
+      repair:
+        'Find the program with the most connections on Node {object.name}, and let the program reuse its connections.',
     },
   },
   repair:
-    'echo "net.ipv4.ip_local_port_range=32768 60999" >> /etc/sysctl.d/zz-ports.conf && sysctl -p /etc/sysctl.d/zz-ports.conf  # on Node {object.name}',
+    'Widen net.ipv4.ip_local_port_range on Node {object.name}, or reserve fewer ports in net.ipv4.ip_local_reserved_ports.',
 
   examine(node, { cannotTell, derive, options, read, report, skip }) {
     const settings = settingsOfMachine(node, { cannotTell, derive, read, skip });
@@ -40,11 +44,18 @@ export default defineCheck({
     const [first = Number.NaN, last = Number.NaN] = ports.split(/\s+/).map(Number);
     if (Number.isNaN(first + last)) return cannotTell('net.ipv4.ip_local_port_range could not be read');
     const count = last - first + 1 - countReserved(reservedPorts, first, last);
-    if (count < options.minPorts) report('narrow', { count, range: `${first} to ${last}` });
+    const { name } = node.metadata;
+    if (count < options.minPorts) {
+      const [from, to] = [Math.min(first, defaultRange.from), Math.max(last, defaultRange.to)];
+      const isEnough = to - from + 1 - countReserved(reservedPorts, from, to) >= options.minPorts;
+      const repair = (): Repair => (isEnough ? setRange(name, from, to) : {});
+      report('narrow', { count, range: `${first} to ${last}` }, { repair });
+    }
     const [, inUse = 0, timeWait = 0] = /^TCP: inuse (\d+) .*\btw (\d+)/m.exec(sockets)?.map(Number) ?? [];
     // Connections to different peers share ports. Older recordings have only the sum.
     const used = Math.min(inUse + timeWait, Number(connectionsToOnePeer || Number.POSITIVE_INFINITY));
-    if (used >= (count * options.maxUsedPercent) / 100) report('used', { used, count });
+    if (used >= (count * options.maxUsedPercent) / 100)
+      report('used', { used, count }, { repair: () => ({ look: onNode(name, command`ss -tnp | head -n 100`) }) });
   },
 });
 
@@ -57,3 +68,9 @@ const countReserved = (list: string, first: number, last: number): number =>
       return Math.max(0, Math.min(to, last) - Math.max(from, first) + 1);
     })
     .reduce((sum, ports) => sum + ports, 0);
+
+/** The last file in /etc/sysctl.d wins at the next boot. */
+function setRange(node: string, from: number, to: number): Repair {
+  const [setting, file] = [`net.ipv4.ip_local_port_range=${from} ${to}`, '/etc/sysctl.d/zz-ports.conf'];
+  return { fix: onNode(node, command`echo ${setting} >> ${file} && sysctl -p ${file}`) };
+}

@@ -1,5 +1,7 @@
 import { Cluster, Node } from 'kubefault/resources';
-import { defineCheck, excerpt, isReady, plural, toRef } from 'kubefault/sdk';
+import { command, defineCheck, excerpt, isReady, plural, type Repair, toRef } from 'kubefault/sdk';
+
+const repair = (): Repair => ({ look: command`kubectl get nodes --show-labels` });
 
 export default defineCheck({
   version: 1,
@@ -27,12 +29,13 @@ export default defineCheck({
   messages: {
     missing: {
       text: 'is expected, but does not exist',
-      repair: 'Start the machine and its kubelet. To join the Node again: kubeadm token create --print-join-command',
+      repair:
+        'Start the machine and its kubelet. If the Node was deleted, restart the kubelet, or join the machine again.',
     },
     tooFew: 'has {ready} with the label {label}, but expects {wanted}',
     tooFewInAll: 'has {ready}, but expects {wanted}',
   },
-  repair: 'kubectl get nodes  # then start the missing machines, or find out why the autoscaler adds no Nodes',
+  repair: 'Start the missing machines, or find out why the autoscaler adds no Nodes.',
   causedBy: {
     'node/heartbeat-lost': 'related',
     'node/not-ready': 'related',
@@ -44,7 +47,7 @@ export default defineCheck({
     const nodes = list(Node);
     const names = new Set(nodes.map(({ metadata }) => metadata.name));
     for (const name of new Set(expectedNodes))
-      if (!names.has(name)) report('missing', {}, { on: { kind: 'Node', name } });
+      if (!names.has(name)) report('missing', {}, { on: { kind: 'Node', name }, repair });
     for (const [label, wanted] of Object.entries(minReady)) {
       const [key = '', value] = label.split('=');
       const matching = nodes.filter(({ metadata: { labels = {} } }) => {
@@ -55,8 +58,8 @@ export default defineCheck({
       if (number >= wanted) continue;
       const related = matching.filter(node => !isReady(node)).map(toRef);
       const ready = plural(number, 'Ready Node');
-      if (label === '') report('tooFewInAll', { ready, wanted }, { related });
-      else report('tooFew', { ready, wanted, label: excerpt(label) }, { key: label, related });
+      if (label === '') report('tooFewInAll', { ready, wanted }, { related, repair });
+      else report('tooFew', { ready, wanted, label: excerpt(label) }, { key: label, related, repair });
     }
   },
 });

@@ -1,6 +1,6 @@
 import { KubeletStatsSummary } from 'kubefault/documents';
 import { Node } from 'kubefault/resources';
-import { defineCheck, formatBytes, isUnready, isVirtualNode, shortageOf } from 'kubefault/sdk';
+import { command, defineCheck, formatBytes, isUnready, isVirtualNode, lookOnMachine, shortageOf } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -20,7 +20,7 @@ export default defineCheck({
     bytes: 'is low on disk space: the filesystem {filesystem} has {free} of {capacity} free',
     inodes: 'is low on inodes: the filesystem {filesystem} has {free} of {capacity} free',
   },
-  repair: 'crictl rmi --prune; journalctl --vacuum-size=500M  # on the Node: removes unused images and old logs',
+  repair: 'Remove unused images, old logs and large emptyDir volumes from Node {object.name}, or enlarge its disk.',
 
   examine(node, { cannotTell, options, read, report, skip }) {
     if (isVirtualNode(node)) return skip('is a virtual Node');
@@ -38,7 +38,9 @@ export default defineCheck({
       if (!shortage) continue;
       const format = shortage.of === 'bytes' ? formatBytes : String;
       const data = { filesystem, free: format(shortage.free), capacity: format(shortage.capacity) };
-      report(shortage.of, data, { key: filesystem });
+      const unit = shortage.of === 'inodes' && command`--inodes`;
+      const look = lookOnMachine(node, command`du -xh ${unit} -d 3 /var/lib /var/log | sort -h | tail -n 20`);
+      report(shortage.of, data, { key: filesystem, repair: () => ({ look }) });
     }
   },
 });

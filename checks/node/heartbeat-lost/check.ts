@@ -1,6 +1,6 @@
-import { PodLog } from 'kubefault/documents';
+import { PodLog, NodeSettings } from 'kubefault/documents';
 import { EndpointSlice, Node, Pod } from 'kubefault/resources';
-import { condition, defineCheck, failedServersOn, hasReadyWorker, isLeaving, kubeletSilenced } from 'kubefault/sdk';
+import { condition, defineCheck, failedServersOn, hasReadyWorker, isLeaving, kubeletSilenced, ifSeen, machineOf, reviveKubelet, showKubeletJournal, systemdUnits, whyNoScriptRunsOn, type Reader } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -12,7 +12,7 @@ export default defineCheck({
   subject: Node,
   ignores: ['being-deleted'],
   since: { condition: 'Ready' },
-  enriches: [Pod, EndpointSlice, PodLog],
+  enriches: [Pod, EndpointSlice, PodLog, NodeSettings],
   messages: {
     silent: 'is NotReady (Ready=Unknown): kubelet stopped posting node status after {heartbeat}',
     neverReported: 'has no Ready condition: its kubelet has never posted its status',
@@ -22,7 +22,8 @@ export default defineCheck({
       severity: 'critical',
     },
   },
-  repair: 'systemctl restart kubelet  # on Node {object.name}; if the machine is off, start it',
+  repair:
+    'If the machine of Node {object.name} is off, start the machine. Otherwise, check its kubelet and its network.',
   causedBy: {
     ...kubeletSilenced,
     'node/kubelet-unhealthy': 'same-node',
@@ -33,14 +34,34 @@ export default defineCheck({
   examine(node, { derive, older, report, skip }) {
     if (isLeaving(node, older)) return skip('is being removed by an autoscaler or its cloud');
     const ready = condition(node, 'Ready');
-    if (!ready) return report('neverReported', {}, { since: node.metadata.creationTimestamp });
+    if (!ready)
+      return report(
+        'neverReported',
+        {},
+        { since: node.metadata.creationTimestamp, repair: () => ({ look: showKubeletJournal(node) }) },
+      );
     // The kubelet reports only True or False. Any other status means that the kubelet has stopped reporting.
     if (ready.status === 'True' || ready.status === 'False') return;
     const heartbeat = ready.lastHeartbeatTime ?? 'an unknown time';
     report(
       'silent',
       { heartbeat },
-      { hasHealthyPeer: () => hasReadyWorker(node, { derive }), related: reader => failedServersOn(node, reader) },
+      {
+        hasHealthyPeer: () => hasReadyWorker(node, { derive }),
+        related: reader => failedServersOn(node, reader),
+        repair: reader =>
+          reviveKubelet(
+            node,
+            ifSeen(() => stateOfKubelet(node, reader)),
+          ),
+      },
     );
   },
 });
+
+/** The `ActiveState` of the systemd unit kubelet. Undefined: the machine is not read, or has no such unit. */
+function stateOfKubelet(node: Node, { read }: Pick<Reader<never, typeof NodeSettings>, 'read'>): string | undefined {
+  const key = whyNoScriptRunsOn(node) ? undefined : machineOf(node);
+  const settings = key && read(NodeSettings, key);
+  return settings && systemdUnits(settings).get('kubelet')?.get('ActiveState');
+}

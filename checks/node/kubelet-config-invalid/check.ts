@@ -6,9 +6,12 @@ import {
   isUnready,
   minorVersion,
   parseFlags,
+  type Repair,
   settingsOfMachine,
+  showKubeletJournal,
   systemdUnits,
 } from 'kubefault/sdk';
+import { afterRefusal, removeFlags } from './repair.ts';
 
 /** Flags that the kubelet no longer has, and the first minor version without them. */
 const removed: readonly (readonly [flag: string, since: number])[] = [
@@ -44,10 +47,11 @@ export default defineCheck({
     removedFlag: {
       text: 'starts its kubelet with the flag --{flag}, which was removed in v1.{since}',
       severity: 'medium',
-      repair: 'Remove --{flag} from /var/lib/kubelet/kubeadm-flags.env or /etc/default/kubelet on Node {object.name}.',
+      repair:
+        'Remove --{flag} from the flags of the kubelet on Node {object.name}, at the latest with the upgrade of the kubelet.',
     },
   },
-  repair: 'Correct /var/lib/kubelet/config.yaml on Node {object.name}, then: systemctl restart kubelet',
+  repair: 'Correct the configuration file that the error names on Node {object.name}, then restart the kubelet.',
 
   examine(node, { cannotTell, derive, read, report, settings: { targetVersion }, skip }) {
     const settings = settingsOfMachine(node, { cannotTell, derive, read, skip });
@@ -60,14 +64,21 @@ export default defineCheck({
       /kubelet config(?:uration)? file|validate kubelet conf|kubelet flag|unknown flag/.test(line),
     );
     const lenient = lines.findLast(line => line.includes('lenient decoding'));
-    if (fatal && isUnready(node)) report('refused', { line: excerpt(fatal) });
-    else if (lenient) report('ignored', { line: excerpt(lenient) });
     const installed = kubeletVersion?.replace('Kubernetes ', '') ?? node.status?.nodeInfo?.kubeletVersion;
     const version = minorVersion(targetVersion) ?? minorVersion(installed);
-    if (version === undefined) return cannotTell('the version of its kubelet could not be read');
     // The flags are the values of environment variables: `KUBELET_KUBEADM_ARGS="--flag=value"`.
     const flags = parseFlags(kubeletFlags.split(/=(?=["']?--)/)).map(({ name }) => name);
-    for (const [flag, since] of removed)
-      if (version >= since && flags.includes(flag)) report('removedFlag', { flag, since }, { key: flag });
+    const goneIn = (minor = 0) => removed.filter(([flag, since]) => minor >= since && flags.includes(flag));
+    // The installed kubelet starts only without all of these flags. It may still need flags that a later version removes.
+    const gone = goneIn(minorVersion(installed)).map(([flag]) => flag);
+    if (fatal && isUnready(node))
+      report('refused', { line: excerpt(fatal) }, { repair: () => afterRefusal(node, kubeletFlags, fatal, gone) });
+    else if (lenient)
+      report('ignored', { line: excerpt(lenient) }, { repair: () => ({ look: showKubeletJournal(node) }) });
+    if (version === undefined) return cannotTell('the version of its kubelet could not be read');
+    for (const [flag, since] of goneIn(version)) {
+      const repair = (): Repair => (gone.includes(flag) ? removeFlags(node, kubeletFlags, gone) : {});
+      report('removedFlag', { flag, since }, { key: flag, repair });
+    }
   },
 });

@@ -1,6 +1,6 @@
 import { NodeSettings } from 'kubefault/documents';
 import { Node } from 'kubefault/resources';
-import { defineCheck, settingsOfMachine, systemdUnits } from 'kubefault/sdk';
+import { command, defineCheck, onNode, type Repair, settingsOfMachine, systemdUnits } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -20,7 +20,7 @@ export default defineCheck({
     },
     unitChanged: 'has a changed kubelet.service that systemd has not reloaded (NeedDaemonReload)',
   },
-  repair: 'systemctl daemon-reload && systemctl restart kubelet  # on Node {object.name}',
+  repair: 'Reload systemd on Node {object.name}, and restart the kubelet.',
 
   examine(node, { cannotTell, derive, read, report, skip }) {
     const settings = settingsOfMachine(node, { cannotTell, derive, read, skip });
@@ -32,12 +32,27 @@ export default defineCheck({
     const started = Date.parse(unit.get('ActiveEnterTimestamp')?.replace(/^\w+ (\S+) (\S+) UTC$/, '$1T$2Z') ?? '');
     if (Number.isNaN(started)) return cannotTell('the start time of its kubelet could not be read');
     const changed = Number(kubeletConfigChanged) * 1000;
-    if (changed > started) report('configChanged', { changed: new Date(changed).toISOString() });
-    if (unit.get('NeedDaemonReload') === 'yes') report('unitChanged', {});
+    const fix = onNode(node.metadata.name, command`systemctl daemon-reload && systemctl restart kubelet`);
+    const repair = (): Repair => ({
+      fix,
+      warning: 'Applies the change. If the change has an error, the kubelet stays down.',
+    });
+    if (changed > started) report('configChanged', { changed: new Date(changed).toISOString() }, { repair });
+    if (unit.get('NeedDaemonReload') === 'yes') report('unitChanged', {}, { repair });
     const [running, installed] = [
       node.status?.nodeInfo?.kubeletVersion ?? '',
       kubeletVersion.replace('Kubernetes ', ''),
     ];
-    if (installed && running && installed !== running) report('versionChanged', { running, installed });
+    if (installed && running && installed !== running)
+      report(
+        'versionChanged',
+        { running, installed },
+        {
+          repair: () => ({
+            fix,
+            warning: 'If the minor version changes, upgrade the control plane and drain the Node first.',
+          }),
+        },
+      );
   },
 });

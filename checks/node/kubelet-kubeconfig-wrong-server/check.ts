@@ -1,6 +1,16 @@
 import { NodeSettings } from 'kubefault/documents';
 import { ConfigMap, EndpointSlice, Node } from 'kubefault/resources';
-import { canonicalHost, defineCheck, hostWithPort, isControlPlaneNode, settingsOfMachine } from 'kubefault/sdk';
+import {
+  canonicalHost,
+  defineCheck,
+  hostWithPort,
+  inOrder,
+  isControlPlaneNode,
+  type Repair,
+  replaceInFile,
+  restartUnit,
+  settingsOfMachine,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -25,7 +35,7 @@ export default defineCheck({
   messages: {
     unknown: 'has server {server} in the kubeconfig of its kubelet, but the API server is at {known}',
   },
-  repair: 'Correct the server in /etc/kubernetes/kubelet.conf on Node {object.name}, then: systemctl restart kubelet',
+  repair: 'Correct the server in /etc/kubernetes/kubelet.conf on Node {object.name}, then restart the kubelet.',
 
   examine(node, { cannotTell, derive, get, list, options, read, report, skip }) {
     const info = get(ConfigMap, { namespace: 'kube-public', name: 'cluster-info' })?.data?.['kubeconfig'];
@@ -53,7 +63,7 @@ export default defineCheck({
       .filter(isControlPlaneNode)
       .flatMap(({ status }) => status?.addresses ?? []);
     if (!ofControlPlane.some(({ address = '' }) => hostWithPort(address, port) === hostOf(server)))
-      report('unknown', { server, known: known.join(' or ') });
+      report('unknown', { server, known: known.join(' or ') }, { repair: () => setServer(node, server, published) });
   },
 });
 
@@ -61,3 +71,10 @@ export default defineCheck({
 const portOf = (url: string): string => new URL(url).port || (url.startsWith('http:') ? '80' : '443');
 
 const hostOf = (url: string): string => hostWithPort(new URL(url).hostname, portOf(url));
+
+function setServer({ metadata: { name } }: Node, server: string, published: string): Repair {
+  const edit = replaceInFile(name, '/etc/kubernetes/kubelet.conf', server, published);
+  const warning =
+    'Uses the address in ConfigMap kube-public/cluster-info. If the API server has moved, that address is outdated.';
+  return { fix: inOrder(edit, restartUnit(name, 'kubelet')), warning };
+}

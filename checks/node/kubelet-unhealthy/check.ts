@@ -1,6 +1,6 @@
 import { KubeletHealthz, type KubeletProblem, PodLog } from 'kubefault/documents';
 import { EndpointSlice, Node, Pod } from 'kubefault/resources';
-import { defineCheck, excerpt, failedServersOn, isVirtualNode, kubeletSilenced } from 'kubefault/sdk';
+import { defineCheck, excerpt, failedServersOn, isVirtualNode, kubeletSilenced, showKubeletJournal } from 'kubefault/sdk';
 
 /** The message for each problem that this check reports. */
 const messages: Partial<Record<KubeletProblem, 'unhealthy' | 'noAnswer' | 'cannotAsk'>> = {
@@ -30,7 +30,8 @@ export default defineCheck({
       repair: 'Correct the server, the CA or the client certificate in /etc/kubernetes/kubelet.conf on the Node.',
     },
   },
-  repair: 'journalctl -u kubelet -n 100 --no-pager  # on the Node: shows why. Or open port 10250 to the control plane',
+  repair:
+    'Correct the error in the log of the kubelet. If the log has none, open port 10250 of the Node to the control plane.',
   causedBy: {
     ...kubeletSilenced,
     'access/csr-pending': 'same-node',
@@ -42,6 +43,11 @@ export default defineCheck({
     if (isVirtualNode(node)) return skip('is a virtual Node without a kubelet');
     const { problem, text } = read(KubeletHealthz, { node: node.metadata.name });
     const message = problem && messages[problem];
-    if (message) report(message, { text: excerpt(text) }, { related: reader => failedServersOn(node, reader) });
+    if (message)
+      report(
+        message,
+        { text: excerpt(text) },
+        { related: reader => failedServersOn(node, reader), repair: () => ({ look: showKubeletJournal(node) }) },
+      );
   },
 });

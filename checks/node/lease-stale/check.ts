@@ -35,7 +35,8 @@ export default defineCheck({
     missing: 'is Ready, but has no Lease in kube-node-lease',
     neverRenewed: 'is Ready, but its Lease has no renewTime',
   },
-  repair: 'systemctl restart kubelet  # on Node {object.name}',
+  repair:
+    'If the machine of Node {object.name} is off, start the machine. Otherwise, check its kubelet and its network.',
   causedBy: {
     ...kubeletSilenced,
     'node/kubelet-unhealthy': 'same-node',
@@ -54,11 +55,20 @@ export default defineCheck({
     const isOfHost =
       !lease && heartbeat && !older(heartbeat, '6m') && list(Lease, { namespace: 'kube-node-lease' }).length === 0;
     if (isOfHost) return skip('posts its status, but no Node has a Lease: its kubelet belongs to another cluster');
-    if (!lease) return report('missing', {}, { since });
+    const repair = (): Repair => ({ look: showKubeletJournal(node) });
+    if (!lease) return report('missing', {}, { since, repair });
     const renewed = lease.spec?.renewTime;
     const ref = { kind: 'Lease', namespace: 'kube-node-lease', name };
-    if (!renewed) return report('neverRenewed', {}, { since, related: [ref] });
+    if (!renewed) return report('neverRenewed', {}, { since, related: [ref], repair });
     if (older(renewed, options.maxAge))
-      report('stale', { renewed }, { since: renewed, related: reader => [ref, ...failedServersOn(node, reader)] });
+      report(
+        'stale',
+        { renewed },
+        {
+          since: renewed,
+          related: reader => [ref, ...failedServersOn(node, reader)],
+          repair: () => reviveKubelet(node),
+        },
+      );
   },
 });

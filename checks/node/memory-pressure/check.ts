@@ -1,6 +1,6 @@
 import { EventsOf } from 'kubefault/documents';
 import { Node, Pod } from 'kubefault/resources';
-import { defineCheck, nodePressure } from 'kubefault/sdk';
+import { command, defineCheck, lookOnMachine, nodePressure } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 3,
@@ -18,7 +18,13 @@ export default defineCheck({
       severity: 'high',
     },
   },
-  repair: 'ps aux --sort=-rss | head  # on Node {object.name}: shows what uses the memory. Limit or move that workload',
+  repair:
+    'Find the workload that uses the memory. Give that workload a memory limit, or move the workload to another Node.',
   causedBy: { 'capacity/node-memory-low': 'same-node' },
-  ...nodePressure('MemoryPressure', 'node.kubernetes.io/memory-pressure', ['EvictionThresholdMet', 'SystemOOM']),
+  ...nodePressure(
+    'MemoryPressure',
+    'node.kubernetes.io/memory-pressure',
+    ['EvictionThresholdMet', 'SystemOOM'],
+    node => ({ look: lookOnMachine(node, command`ps -eo rss,pid,comm --sort=-rss | head`) }),
+  ),
 });

@@ -7,7 +7,7 @@ import {
   isBeingDeleted,
   isLeaving,
   type Reader,
-  runtimeServiceOf,
+  showKubeletJournal,
 } from 'kubefault/sdk';
 import { problemsOfNode } from './facts.ts';
 
@@ -38,7 +38,7 @@ export default defineCheck({
       severity: 'critical',
     },
   },
-  repair: 'systemctl restart {runtime} kubelet  # on Node {object.name}; the containers keep running',
+  repair: 'Repair what the kubelet reports. Its log on Node {object.name} has the details.',
   causedBy: {
     'network/cni-not-initialized': 'same-node',
     'node/container-runtime-down': 'same-node',
@@ -56,8 +56,7 @@ export default defineCheck({
     const created = node.metadata.creationTimestamp;
     const hasHealthyPeer = (): boolean => hasReadyWorker(node, { derive });
     if (hasHealthyPeer() && created && !older(created, '5m')) return report('youngNotReady', { problems });
-    const data = { problems, runtime: runtimeServiceOf(node) };
-    report('notReady', data, { hasHealthyPeer });
+    report('notReady', { problems }, { hasHealthyPeer, repair: () => ({ look: showKubeletJournal(node) }) });
   },
 
   evidence(node) {

@@ -1,6 +1,6 @@
 import { EventsOf } from 'kubefault/documents';
 import { Node, Pod } from 'kubefault/resources';
-import { defineCheck, nodePressure } from 'kubefault/sdk';
+import { command, defineCheck, lookOnMachine, nodePressure } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 3,
@@ -18,6 +18,9 @@ export default defineCheck({
       severity: 'high',
     },
   },
-  repair: 'sysctl -w kernel.pid_max=4194304  # on Node {object.name}; then stop the Pod that starts too many processes',
-  ...nodePressure('PIDPressure', 'node.kubernetes.io/pid-pressure', ['EvictionThresholdMet']),
+  repair:
+    'Stop the Pod that starts too many processes or threads, and set podPidsLimit for the kubelet. If the load is normal, raise kernel.pid_max.',
+  ...nodePressure('PIDPressure', 'node.kubernetes.io/pid-pressure', ['EvictionThresholdMet'], node => ({
+    look: lookOnMachine(node, command`ps -eLo comm= | sort | uniq -c | sort -rn | head`),
+  })),
 });

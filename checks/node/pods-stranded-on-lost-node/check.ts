@@ -1,5 +1,15 @@
 import { Node, PersistentVolumeClaim, Pod, VolumeAttachment } from 'kubefault/resources';
-import { condition, defineCheck, isFinished, ownerOf, type Reader, shifted, tolerates } from 'kubefault/sdk';
+import {
+  command,
+  condition,
+  defineCheck,
+  isFinished,
+  ownerOf,
+  type Reader,
+  type Repair,
+  shifted,
+  tolerates,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -14,13 +24,12 @@ export default defineCheck({
   messages: {
     notEvicted: {
       text: 'is not evicted from NotReady Node {node}, so it is not replaced',
-      repair: 'kubectl delete pod {pod} -n {object.namespace}',
+      repair: 'Delete the Pod, so that its controller creates another Pod.',
     },
     holdsName: 'is stuck in Terminating on NotReady Node {node}, so its StatefulSet cannot replace it',
     holdsVolume: 'keeps volume {volume} attached to NotReady Node {node}, so its replacement cannot start',
   },
-  repair:
-    'kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute  # only if the machine is off',
+  repair: 'Bring Node {node} back. If its machine stays off, mark the Node as out of service.',
   causedBy: {
     'node/heartbeat-lost': 'same-node',
     'node/not-ready': 'same-node',
@@ -42,8 +51,11 @@ export default defineCheck({
     const { lastTransitionTime: lost } = ready;
     if (lost && !older(lost, seconds * 1000))
       return cannotTell('its tolerationSeconds have not expired yet', { since: lost, grace: seconds * 1000 });
-    const at = { since: lost && shifted(lost, seconds * 1000) };
-    const data = { node: node.metadata.name, pod: pod.metadata.name };
+    const at = {
+      since: lost && shifted(lost, seconds * 1000),
+      repair: () => release(pod, node, ready.status === 'Unknown'),
+    };
+    const data = { node: node.metadata.name };
     if (!pod.metadata.deletionTimestamp) return report('notEvicted', data, at);
     if (owner.kind === 'StatefulSet') return report('holdsName', data, at);
     const volume = attachedVolume(pod, { get, list });
@@ -74,4 +86,24 @@ function attachedVolume(
   return volumes.find(volume =>
     attachments.some(({ spec: at }) => at?.nodeName === spec?.nodeName && at?.source?.persistentVolumeName === volume),
   );
+}
+
+/** `isSilent`: the kubelet does not report. Otherwise the machine runs, and so may its containers. */
+function release({ metadata }: Pod, node: Node, isSilent: boolean): Repair {
+  if (!metadata.deletionTimestamp) {
+    // A finding can stand for several Pods of one controller, which share their labels.
+    const labels = Object.entries(metadata.labels ?? {}).map(([key, value]) => `${key}=${value}`);
+    const pods =
+      labels.length > 0
+        ? command`-l ${labels.join(',')} --field-selector spec.nodeName=${node.metadata.name}`
+        : metadata.name;
+    const fix = command`kubectl delete pods -n ${metadata.namespace ?? 'default'} ${pods} --wait=false`;
+    return { fix, warning: 'Replaces the Pods. The old Pods stay Terminating until the Node is back.' };
+  }
+  if (!isSilent) return {};
+  return {
+    fix: command`kubectl taint ${node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`,
+    warning:
+      'Run this only if the machine is off: otherwise two Pods can write to one volume. Deletes all Pods of the Node. Remove the taint when the Node is back.',
+  };
 }

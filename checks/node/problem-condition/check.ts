@@ -1,6 +1,6 @@
 import { EventsOf } from 'kubefault/documents';
 import { Node } from 'kubefault/resources';
-import { defineCheck, excerpt, formatEvent, toRef } from 'kubefault/sdk';
+import { defineCheck, describe, excerpt, formatEvent, toRef } from 'kubefault/sdk';
 import { handledElsewhere, isSevere, knownProblems, meansHealthy, problemEvents } from './facts.ts';
 
 export default defineCheck({
@@ -48,7 +48,7 @@ export default defineCheck({
       repair: 'Repair what the condition reports. If it is not a problem, add {type} to the option ignoreConditions.',
     },
   },
-  repair: 'kubectl cordon {object.name}  # then move its Pods away, and repair or replace the machine',
+  repair: 'Cordon and drain Node {object.name}. Then repair or replace the machine.',
 
   examine(node, { cannotTell, older, options, report, skip }) {
     const { ignoreConditions, maxHeartbeatAge, problemConditions, unknownTypes } = options;
@@ -66,7 +66,7 @@ export default defineCheck({
       cannotTell('a condition has no type, or an invalid status');
     for (const { type = '', status = '', reason, message, lastTransitionTime: since } of fresh) {
       const data = { type: excerpt(type, 80), status, reason: excerpt([reason, message].filter(Boolean).join(': ')) };
-      const at = { key: type, since };
+      const at = { key: type, since, repair: () => ({ look: describe(node) }) };
       if (isListed(type)) {
         if (status === 'True') report(isSevere(type) ? 'severe' : 'problem', data, at);
       } else if (status === (meansHealthy(type) ? 'False' : 'True'))

@@ -1,6 +1,18 @@
 import { NodeSettings } from 'kubefault/documents';
 import { Node } from 'kubefault/resources';
-import { defineCheck, isFalse, isUnready, kubeletSetting, settingsOfMachine } from 'kubefault/sdk';
+import {
+  command,
+  defineCheck,
+  editFile,
+  inOrder,
+  isFalse,
+  isUnready,
+  kubeletSetting,
+  onNode,
+  type Repair,
+  restartUnit,
+  settingsOfMachine,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -16,8 +28,7 @@ export default defineCheck({
     refused: 'has swap enabled ({devices}), so its kubelet will fail at the next restart (failSwapOn)',
     stopped: { text: 'is NotReady with swap enabled ({devices}): its kubelet cannot start', severity: 'high' },
   },
-  repair:
-    'swapoff -a  # on Node {object.name}. Then remove the swap from /etc/fstab, or set failSwapOn: false for the kubelet',
+  repair: 'Turn swap off on Node {object.name} and in its /etc/fstab, or set failSwapOn: false for the kubelet.',
 
   examine(node, { cannotTell, derive, read, report, skip }) {
     const settings = settingsOfMachine(node, { cannotTell, derive, read, skip });
@@ -32,6 +43,20 @@ export default defineCheck({
     if (devices.length === 0) return;
     const failSwapOn = kubeletSetting(settings, 'failSwapOn');
     if (failSwapOn === undefined) return skip('has no kubelet whose flags or configuration file were found');
-    if (!isFalse(failSwapOn)) report(isUnready(node) ? 'stopped' : 'refused', { devices: devices.join(', ') });
+    if (!isFalse(failSwapOn))
+      report(
+        isUnready(node) ? 'stopped' : 'refused',
+        { devices: devices.join(', ') },
+        { repair: () => turnSwapOff(node) },
+      );
   },
 });
+
+function turnSwapOff({ metadata: { name } }: Node): Repair {
+  const inTable = editFile(name, '/etc/fstab', String.raw`/^[^#].*\sswap\s/s/^/#/`);
+  return {
+    fix: inOrder(onNode(name, command`swapoff -a`), inTable, restartUnit(name, 'kubelet')),
+    warning:
+      'Needs enough free memory for the content of the swap. Swap of a systemd unit or of zram returns at the next boot.',
+  };
+}

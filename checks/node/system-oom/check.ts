@@ -1,5 +1,5 @@
 import { Event, Node } from 'kubefault/resources';
-import { defineCheck, eventTime, excerpt, groupBy, latest, type Reader } from 'kubefault/sdk';
+import { defineCheck, describe, eventTime, excerpt, groupBy, latest, type Reader } from 'kubefault/sdk';
 import { isAgent, victimOf } from './facts.ts';
 
 export default defineCheck({
@@ -33,7 +33,11 @@ export default defineCheck({
     const agents = victims.filter(isAgent);
     const since = latest(kills.flatMap(({ at }) => at ?? []));
     const data = { victims: excerpt((agents.length > 0 ? agents : victims).join(', '), 100) };
-    report(agents.length > 0 ? 'killedAgent' : 'killed', data, { since, recurs: true });
+    report(agents.length > 0 ? 'killedAgent' : 'killed', data, {
+      since,
+      recurs: true,
+      repair: () => ({ look: describe({ kind: 'Node', name: metadata.name }) }),
+    });
   },
 
   evidence: ({ metadata }, { derive }) =>

@@ -1,5 +1,15 @@
 import { Event, Node } from 'kubefault/resources';
-import { defineCheck, eventTime, formatEvent, groupBy, isCordoned, latest, type Reader } from 'kubefault/sdk';
+import {
+  command,
+  defineCheck,
+  eventTime,
+  formatEvent,
+  groupBy,
+  isCordoned,
+  latest,
+  lookOnMachine,
+  type Reader,
+} from 'kubefault/sdk';
 
 /** The kubelet creates these events when its Node is cordoned or uncordoned. */
 const ofCordon = ['NodeNotSchedulable', 'NodeSchedulable'];
@@ -18,7 +28,7 @@ export default defineCheck({
     window: { description: 'Older events do not count', type: 'string', format: 'duration', default: '6h' },
   },
   messages: { rebooted: 'has rebooted without being cordoned' },
-  repair: 'journalctl -b -1 -e  # on the Node: the end of the log before the reboot',
+  repair: 'Find the reason in the log before the reboot, or in the events of the cloud provider.',
   causedBy: {
     'node/problem-condition': 'same-node',
     'node/system-oom': 'same-node',
@@ -33,7 +43,17 @@ export default defineCheck({
     const reboots = events.filter(({ reason }) => reason === 'Rebooted');
     if (reboots.length === 0) return;
     if (events.some(({ reason = '' }) => ofCordon.includes(reason))) return skip('was cordoned for its reboot');
-    report('rebooted', {}, { since: latest(reboots.flatMap(event => eventTime(event) ?? [])), recurs: true });
+    report(
+      'rebooted',
+      {},
+      {
+        since: latest(reboots.flatMap(event => eventTime(event) ?? [])),
+        recurs: true,
+        repair: () => ({
+          look: lookOnMachine(node, command`journalctl -b -1 -n 100 --no-pager || journalctl --list-boots --no-pager`),
+        }),
+      },
+    );
   },
 
   evidence: ({ metadata }, { derive }) => (derive(eventsByNode).get(metadata.name) ?? []).map(formatEvent),

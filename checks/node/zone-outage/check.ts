@@ -1,5 +1,5 @@
 import { Cluster, Node } from 'kubefault/resources';
-import { defineCheck, earliest, isBeingDeleted, isLeaving, toRef } from 'kubefault/sdk';
+import { command, defineCheck, earliest, isBeingDeleted, isLeaving, toRef } from 'kubefault/sdk';
 import { isSilent, lostTogether, nodesByZone, silentSince } from './facts.ts';
 
 export default defineCheck({
@@ -41,6 +41,7 @@ export default defineCheck({
     const about = (lost: readonly Node[]) => ({
       since: earliest(lost.flatMap(node => silentSince(node) ?? [])),
       related: lost.map(toRef),
+      repair: () => ({ look: command`kubectl get nodes -o wide -L topology.kubernetes.io/zone` }),
     });
     const all = lostTogether(nodes.filter(isSilent), within);
     if (all.length === nodes.length && all.length >= minNodes)

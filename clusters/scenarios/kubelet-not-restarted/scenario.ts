@@ -7,5 +7,7 @@ export default defineScenario({
   fails: { 'node/kubelet-config-not-applied': [{ on: 'Node <worker>', message: 'configChanged' }] },
   allow: ['node-access'],
   fault: ({ onNode }) => onNode('worker', `cp -p ${file} /root/config.yaml && echo 'maxPods: 50' >> ${file}`),
-  repair: ({ onNode }) => onNode('worker', `mv /root/config.yaml ${file}`),
+  works: async ({ kubectl, name }) =>
+    (await kubectl(['get', 'node', `${name}-worker`, '-o', 'jsonpath={.status.capacity.pods}'])) === '50',
+  repair: ({ onNode }) => onNode('worker', `mv /root/config.yaml ${file} && systemctl restart kubelet`),
 });
