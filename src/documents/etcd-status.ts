@@ -15,7 +15,7 @@ export interface EtcdKey {
 /** The state of one etcd member, as `etcdctl endpoint status` prints it. */
 export type EtcdMemberStatus = Wire<{
   Endpoint: string;
-  Status: { dbSize: number; dbSizeInUse: number; dbSizeQuota: number; errors: string[] };
+  Status: { header: { revision: number }; dbSize: number; dbSizeInUse: number; dbSizeQuota: number; errors: string[] };
 }>;
 
 /** A member of an etcd cluster, as `etcdctl member list` prints it. A member that never started has no name. */

@@ -7,10 +7,9 @@ import {
   Service,
   ValidatingWebhookConfiguration,
 } from 'kubefault/resources';
-import { defineCheck, problemOfCaBundle, webhookBackend } from 'kubefault/sdk';
+import { defineCheck, problemOfCaBundle, type Repair, webhookBackend } from 'kubefault/sdk';
 import { describeWebhook, failedCalls, reachesSystem } from './facts.ts';
-
-const ignoreIt = 'kubectl edit {object}  # set failurePolicy: Ignore until the webhook can be called again' as const;
+import { repairWebhook } from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -22,11 +21,10 @@ export default defineCheck({
   subject: [ValidatingWebhookConfiguration, MutatingWebhookConfiguration],
   reads: [Service, EndpointSlice, Pod, ReplicaSet, Namespace],
   messages: {
-    blocks: { text: 'webhook {webhook} blocks matching requests: {problem}', repair: ignoreIt },
+    blocks: 'webhook {webhook} blocks matching requests: {problem}',
     blocksSystem: {
       text: 'webhook {webhook} blocks matching requests, including Nodes, or Pods or Leases in kube-system: {problem}',
       severity: 'critical',
-      repair: ignoreIt,
     },
     passedOver: { text: 'webhook {webhook} is skipped (failurePolicy Ignore): {problem}', severity: 'low' },
     untrusted: {
@@ -39,7 +37,9 @@ export default defineCheck({
       confidence: 'suspected',
     },
   },
-  repair: 'kubectl edit {object}  # correct its Service or caBundle, or remove the webhook if nobody needs it',
+  repair:
+    'Repair the Service, the Pods or the caBundle of webhook {webhook}. If nobody needs the webhook, remove the webhook.',
+  fields: ['clientConfig'],
   causedBy: {
     'service/target-port-mismatch': 'reference',
     'service/named-target-port-unresolved': 'reference',
@@ -68,9 +68,14 @@ export default defineCheck({
       const problem = [...known, failed].flatMap(part => part?.problem ?? []).join('; ');
       const related = [...(backend?.related ?? []), ...(failed?.related ?? [])];
       const at = { key: name, since: (known[0] ?? failed)?.since, related };
+      const repair = (): Repair => repairWebhook(configuration, name, { get, list });
       if (problem && isFatal)
-        report(reachesSystem(webhook, { list }) ? 'blocksSystem' : 'blocks', { webhook: name, problem }, at);
-      else if (problem) report('passedOver', { webhook: name, problem }, at);
+        report(
+          reachesSystem(webhook, { list }) ? 'blocksSystem' : 'blocks',
+          { webhook: name, problem },
+          { ...at, repair },
+        );
+      else if (problem) report('passedOver', { webhook: name, problem }, { ...at, repair });
       else if (backend && caBundle === '') report(isFatal ? 'untrusted' : 'untrustedIgnored', { webhook: name }, at);
     }
   },

@@ -10,6 +10,7 @@ import {
   withNodes,
 } from 'kubefault/sdk';
 import { podsBehind } from './facts.ts';
+import { repairApi } from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -24,13 +25,14 @@ export default defineCheck({
   messages: {
     unavailable: {
       text: 'is unavailable: {reason}: {detail}',
-      repair: 'Repair Service {service} and its Pods. If they are uninstalled: kubectl delete {object}',
+      repair: 'Repair Service {service} and its Pods. If the program is uninstalled, delete the APIService.',
     },
     notChecked: {
       text: 'has no Available condition',
       repair: 'Restart the API servers, one after the other: they write this condition.',
     },
   },
+  fields: ['service', 'caBundle', 'insecureSkipTLSVerify'],
   causedBy: {
     'service/target-port-mismatch': 'reference',
     'service/named-target-port-unresolved': 'reference',
@@ -56,7 +58,7 @@ export default defineCheck({
     const { reason = 'no reason given', message = '' } = available;
     const service = `${namespace}/${name}`;
     const data = { reason: excerpt(reason, 60), detail: excerpt(message) || 'no message', service };
-    report('unavailable', data, { since, related });
+    report('unavailable', data, { since, related, repair: reader => repairApi(api, reason, reader) });
   },
 
   evidence: (api, { get, list }) => {

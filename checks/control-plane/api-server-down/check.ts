@@ -2,6 +2,7 @@ import { type ControlPlaneMachine, ControlPlaneMachines } from 'kubefault/docume
 import { Cluster } from 'kubefault/resources';
 import {
   clientUrlsOf,
+  command,
   defineCheck,
   etcdComplaintOn,
   excerpt,
@@ -11,9 +12,12 @@ import {
   machinesInOutage,
   manifestPodOn,
   nodesWithPods,
+  showJournal,
+  showLogFiles,
   staticPodOn,
   urlsIn,
 } from 'kubefault/sdk';
+import { useOwnEtcd } from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -36,11 +40,12 @@ export default defineCheck({
     },
     notRunning: {
       text: 'its API server does not answer, and does not run on {nodes}',
-      repair: 'journalctl -u kubelet -n 100  # on each control plane Node; shows why the static Pod is not started',
+      repair:
+        'Read the log of the kubelet on each control plane Node. The log shows why the static Pod is not started.',
     },
     balancerStopped: {
       text: 'its API server does not answer, because the load balancer {balancer} does not run',
-      repair: 'docker restart {balancer}  # or podman or nerdctl, if kind uses one of them',
+      repair: 'Start the container {balancer}.',
     },
   },
   causedBy: { 'control-plane/static-pod-down': 'related', 'etcd/quorum-lost': 'cluster-wide' },
@@ -49,7 +54,17 @@ export default defineCheck({
     const found = machinesInOutage(cluster, { cannotTell, read });
     if (!found || found.machines.length === 0) return;
     const { machines, stoppedBalancer: balancer } = found;
-    if (balancer) report('balancerStopped', { balancer });
+    if (balancer)
+      report(
+        'balancerStopped',
+        { balancer },
+        {
+          repair: () => ({
+            fix: command`docker restart ${balancer}`,
+            warning: 'If kind uses podman or nerdctl, name that program instead of docker.',
+          }),
+        },
+      );
 
     const members = machines.flatMap(machine => {
       const pod = manifestPodOn(machine, 'etcd');
@@ -63,10 +78,22 @@ export default defineCheck({
       const data = { servers: excerpt(urls.join(',')), node, folder };
       const own = members.find(member => member.node === node)?.urls ?? [];
       if (own.length > 0 && !urls.some(url => leadsToMember(url, node, members)))
-        report('wrongEtcd', { ...data, listeners: excerpt([...new Set(own)].join(',')) }, { on });
+        report(
+          'wrongEtcd',
+          { ...data, listeners: excerpt([...new Set(own)].join(',')) },
+          { on, repair: () => useOwnEtcd(machine) },
+        );
       else {
         const line = excerpt(etcdComplaintOn(machine)?.replace(/^grpc: .*? Err: /, '') ?? '', 300);
-        report('noEtcd', { ...data, line }, { on, related: [on, ...nodesWithPods(machines, 'etcd')] });
+        report(
+          'noEtcd',
+          { ...data, line },
+          {
+            on,
+            related: [on, ...nodesWithPods(machines, 'etcd')],
+            repair: () => ({ look: showLogFiles(node, own.length > 0 ? 'etcd' : 'kube-apiserver') }),
+          },
+        );
       }
     }
     if (balancer || withoutEtcd.length > 0) return;
@@ -77,7 +104,12 @@ export default defineCheck({
     // After a change of its manifest, the kubelet needs up to a minute to replace a static Pod.
     const since = latest(machines.flatMap(({ changed }) => changed ?? []));
     const related = [...nodesWithPods(machines, 'kube-apiserver'), ...nodesWithPods(machines, 'etcd')];
-    report('notRunning', { nodes: namesOf(machines) }, { since, grace: since ? '1m' : 0, related });
+    const look = machines.filter(({ stopped }) => !stopped).map(({ node }) => showJournal(node, 'kubelet'))[0];
+    report(
+      'notRunning',
+      { nodes: namesOf(machines) },
+      { since, grace: since ? '1m' : 0, related, repair: () => ({ look }) },
+    );
   },
 });
 

@@ -1,6 +1,6 @@
 import { type ApiServerHealth, ApiServerLivez, ApiServerReadyz } from 'kubefault/documents';
 import { Cluster } from 'kubefault/resources';
-import { defineCheck, excerpt } from 'kubefault/sdk';
+import { defineCheck, excerpt, type Repair, showComponentLogs } from 'kubefault/sdk';
 
 const paths = [
   { path: 'readyz', document: ApiServerReadyz },
@@ -29,8 +29,7 @@ export default defineCheck({
     checkFails: 'its API server reports that {check} fails (/{path})',
     statusOnly: 'its API server returns {status} for /{path} and names no failing check',
   },
-  repair:
-    'crictl logs --tail 50 $(crictl ps -l -q --name kube-apiserver)  # on each control plane Node; shows the reason',
+  repair: 'Read the log of the API server, which has the reason. On a control plane Node, the log is in /var/log/pods.',
   causedBy: {
     'access/secret-decryption-failing': 'cluster-wide',
     'etcd/api-server-cannot-reach-etcd': 'cluster-wide',
@@ -40,7 +39,8 @@ export default defineCheck({
 
   examine({ outage }, { options, read, report }) {
     // If lists fail too, the problem is more than a slow start or a shutdown.
-    const at = outage === undefined ? {} : { grace: 0 };
+    const at =
+      outage === undefined ? { repair: (): Repair => ({ look: showComponentLogs('kube-apiserver') }) } : { grace: 0 };
     const handled = new Set<string>(options.ignoreChecks);
     for (const { path, document } of paths) {
       const health = read(document, {});

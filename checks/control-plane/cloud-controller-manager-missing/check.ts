@@ -2,6 +2,7 @@ import { Cluster, DaemonSet, Deployment, Lease, Node, Pod } from 'kubefault/reso
 import {
   componentOf,
   defineCheck,
+  describe,
   earliest,
   excerpt,
   formatRef,
@@ -68,6 +69,7 @@ export default defineCheck({
     const data = { sign, found: excerpt(found.found.join(', ')) || 'no Lease or Pod has its name' };
     report(message, data, {
       since,
+      repair: () => ({ look: found.pods.map(describe)[0] }),
       *related(reader) {
         yield* withNodes(found.pods);
         yield* nodes.slice(0, maxNodes).map(toRef);

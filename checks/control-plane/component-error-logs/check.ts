@@ -9,6 +9,8 @@ import {
   failedRequests,
   hasFailedContainer,
   memberSeenByPeers,
+  showLog,
+  showLogFiles,
 } from 'kubefault/sdk';
 
 const leaders = ['kube-scheduler', 'kube-controller-manager'];
@@ -37,7 +39,7 @@ export default defineCheck({
     refusesPeers: {
       text: 'does not listen, and its kubelet is silent: {peer} logs "connection refused" for {address}',
       repair:
-        'tail /var/log/pods/kube-system_etcd-*/etcd/*.log  # on Node {node}; shows why etcd has ended. If the machine is off, start it',
+        'If the machine of Node {node} is off, start the machine. Otherwise, correct the error with which etcd has ended.',
     },
   },
   repair:
@@ -63,7 +65,11 @@ export default defineCheck({
       if (seen.state === 'unknown') return cannotTell('no log of another etcd member shows its state');
       if (seen.state !== 'refuses') return;
       const data = { peer: seen.peer, address: excerpt(seen.address), node };
-      return report('refusesPeers', data, { since: ready?.lastTransitionTime, notCausedBy: ofApiClients });
+      return report('refusesPeers', data, {
+        since: ready?.lastTransitionTime,
+        notCausedBy: ofApiClients,
+        repair: () => ({ look: showLogFiles(node, 'etcd') }),
+      });
     }
     if (!component || !leaders.includes(component))
       return skip('is not etcd, kube-scheduler or kube-controller-manager');
@@ -84,6 +90,10 @@ export default defineCheck({
     const { error, since } = failures;
     const file = `${component.replace('kube-', '')}.conf`;
     const data = { error, file, node };
-    report('noAccess', data, { since, related: [{ kind: 'ClusterRole', name: `system:${component}` }] });
+    report('noAccess', data, {
+      since,
+      related: [{ kind: 'ClusterRole', name: `system:${component}` }],
+      repair: () => ({ look: showLog(pod, component) }),
+    });
   },
 });

@@ -5,9 +5,11 @@ import {
   flagValue,
   isControlPlaneNode,
   isReady,
+  showKubeletJournal,
   staticComponents,
   withNodes,
 } from 'kubefault/sdk';
+import { writeManifest } from './repair.ts';
 
 /** Every installer that uses static Pods runs these components side by side. */
 const sideBySide = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
@@ -67,7 +69,7 @@ export default defineCheck({
     if (ready !== 'True') return cannotTell('does not report its status, so its mirror Pods may be outdated');
 
     const podHere = (component: string) => pods.get(component)?.find(({ spec }) => spec?.nodeName === name);
-    if (!sideBySide.some(podHere)) return report('none', {});
+    if (!sideBySide.some(podHere)) return report('none', {}, { repair: () => ({ look: showKubeletJournal(node) }) });
     const server = podHere('kube-apiserver');
     if (pods.has('etcd') && server && !hasCommandLine(server))
       cannotTell('the flags of its API server are not known, so etcd may belong on this Node');
@@ -76,7 +78,16 @@ export default defineCheck({
     for (const component of [...sideBySide, ...(ownsEtcd ? ['etcd'] : [])].filter(expected => !podHere(expected))) {
       const peers = pods.get(component) ?? [];
       const hasHealthyPeer = (): boolean => peers.some(isReady);
-      report('missing', { component }, { key: component, related: withNodes(peers), hasHealthyPeer });
+      report(
+        'missing',
+        { component },
+        {
+          key: component,
+          related: withNodes(peers),
+          hasHealthyPeer,
+          repair: reader => writeManifest(node, component, reader),
+        },
+      );
     }
   },
 

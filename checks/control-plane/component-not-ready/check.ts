@@ -10,6 +10,8 @@ import {
   hasFailedContainer,
   isFinished,
   lastLogLines,
+  repairComponent,
+  showLog,
   unreadiness,
 } from 'kubefault/sdk';
 import { componentIn, peersOf } from './facts.ts';
@@ -77,7 +79,12 @@ export default defineCheck({
       const { problem, since } = unready;
       const { isOneReady, related } = peersOf(pod, options.extraComponents, { derive, list });
       const data = { component, problem, node };
-      return report('notReady', data, { since, related, hasHealthyPeer: () => isOneReady });
+      return report('notReady', data, {
+        since,
+        related,
+        hasHealthyPeer: () => isOneReady,
+        repair: reader => repairComponent(pod, reader),
+      });
     }
     for (const { container, times, last } of frequentRestarts(pod, options.maxRestarts, isRecent)) {
       if (!last) return cannotTell('a container has restarted often, but its last termination is not reported');
@@ -85,7 +92,7 @@ export default defineCheck({
       const { related } = peersOf(pod, options.extraComponents, { derive, list });
       const at = { key: container, since: last.endedAt, recurs: true, grace: 0, related } as const;
       const data = { component, container, times, node, ...last };
-      report('restarts', data, at);
+      report('restarts', data, { ...at, repair: () => ({ look: showLog(pod, container, true) }) });
     }
     if (containersWithoutState(pod).length > 0) return cannotTell('the state of a container is not reported');
     const found = get(Node, { name: node });

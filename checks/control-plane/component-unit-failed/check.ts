@@ -1,6 +1,14 @@
 import { NodeSettings } from 'kubefault/documents';
 import { Node } from 'kubefault/resources';
-import { defineCheck, isControlPlaneNode, settingsOfMachine, systemdUnits } from 'kubefault/sdk';
+import {
+  defineCheck,
+  isControlPlaneNode,
+  type Repair,
+  restartUnit,
+  settingsOfMachine,
+  showJournal,
+  systemdUnits,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -13,7 +21,7 @@ export default defineCheck({
   ignores: ['being-deleted'],
   documents: [NodeSettings],
   messages: { notActive: 'has systemd unit {unit} in state {state} ({result})' },
-  repair: 'journalctl -u {unit} -n 100  # on Node {object.name}. Correct the unit, then: systemctl restart {unit}',
+  repair: 'Correct the error in the log of {unit} on Node {object.name}, then restart the unit.',
   causedBy: {
     'etcd/endpoint-flags-inconsistent': 'same-node',
     'etcd/tls-misconfigured': 'same-node',
@@ -30,7 +38,13 @@ export default defineCheck({
     if (components.length === 0) return skip('runs no component as a systemd unit');
     for (const [unit, properties] of components) {
       const [state = '', result = ''] = ['ActiveState', 'Result'].map(name => properties.get(name));
-      if (state !== 'active') report('notActive', { unit, state, result }, { key: `${unit}.service` });
+      const { name } = node.metadata;
+      // A unit that has failed would fail again.
+      const repair = (): Repair => ({
+        fix: state === 'inactive' ? restartUnit(name, unit) : undefined,
+        look: showJournal(name, unit),
+      });
+      if (state !== 'active') report('notActive', { unit, state, result }, { key: `${unit}.service`, repair });
     }
   },
 });

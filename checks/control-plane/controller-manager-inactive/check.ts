@@ -9,6 +9,8 @@ import {
   plural,
   type Reader,
   type Ref,
+  type Repair,
+  showComponentLogs,
   staticComponents,
   toRef,
   withNodes,
@@ -16,6 +18,8 @@ import {
 import { unhandledObjects } from './facts.ts';
 
 const own = { kind: 'Lease', namespace: 'kube-system', name: 'kube-controller-manager' } as const;
+
+const repair = (): Repair => ({ look: showComponentLogs(own.name) });
 
 export default defineCheck({
   version: 2,
@@ -36,8 +40,7 @@ export default defineCheck({
     noHolder: 'has no holderIdentity, so no kube-controller-manager is the leader',
     notHandled: 'does not exist, and no kube-controller-manager has reconciled {objects} since {since}',
   },
-  repair:
-    'kubectl logs -n kube-system -l component=kube-controller-manager --tail=20  # if there is no Pod, restore its manifest',
+  repair: 'Correct the error in the log of kube-controller-manager. If there is no Pod, restore its manifest.',
   causedBy: {
     'control-plane/component-not-ready': 'related',
     'control-plane/component-error-logs': 'related',
@@ -51,7 +54,7 @@ export default defineCheck({
   examine(lease, { cannotTell, list, older, options, report, skip }) {
     const leader = examineLeader(lease, own.name, { list }, time => older(time, options.maxAge));
     if (leader && 'skip' in leader) return skip(leader.skip);
-    if (leader) return report(leader.message, leader.data, { since: leader.since, related: managers });
+    if (leader) return report(leader.message, leader.data, { since: leader.since, related: managers, repair });
     if (lease) return;
     const deployments = list(Deployment);
     const { text, since, refs } = unhandledObjects(deployments, list(Namespace), list(ServiceAccount));
@@ -59,6 +62,7 @@ export default defineCheck({
     if (text !== undefined)
       return report('notHandled', data, {
         since,
+        repair,
         *related(reader) {
           yield* refs;
           yield* managers(reader);

@@ -1,5 +1,6 @@
 import { Pod } from 'kubefault/resources';
 import { componentOf, defineCheck, excerpt, filesInFlags, isReady, mountedFile } from 'kubefault/sdk';
+import { useMountedFiles } from './repair.ts';
 
 export default defineCheck({
   version: 2,
@@ -30,7 +31,7 @@ export default defineCheck({
     );
     if (missing.length === 0) return;
     const flags = excerpt(missing.map(({ flag, path }) => `--${flag}=${path}`).join(', '), 300);
-    report('notMounted', { flags, component });
+    report('notMounted', { flags, component }, { repair: () => useMountedFiles(pod, container, missing) });
   },
 
   evidence: ({ spec }) =>

@@ -1,10 +1,15 @@
 import { EndpointSlice, Pod, Service } from 'kubefault/resources';
 import {
   canonicalHost,
+  changeFlags,
+  command,
   condition,
   defineCheck,
   excerpt,
+  flagsOf,
   isReady,
+  manifestOf,
+  type Repair,
   readyEndpoints,
   slicesOf,
   staticComponents,
@@ -33,7 +38,7 @@ export default defineCheck({
     },
   },
   repair:
-    'Remove --endpoint-reconciler-type from kube-apiserver.yaml on all control plane Nodes: the default is right.',
+    'Each API server keeps its own endpoint. Check --advertise-address and --endpoint-reconciler-type on all control plane Nodes, and repair API servers that are not Ready.',
   causedBy: { 'control-plane/component-not-ready': 'related', 'node/lease-stale': 'related' },
 
   examine(service, { cannotTell, derive, list, report, skip }) {
@@ -46,7 +51,8 @@ export default defineCheck({
     );
     const servers = derive(staticComponents).get('kube-apiserver') ?? [];
     const related = withNodes(servers);
-    if (published.size === 0) return report('none', {}, { related });
+    const repair = (): Repair => reconcile(servers);
+    if (published.size === 0) return report('none', {}, { related, repair });
 
     if (servers.length === 0) return skip('no API server runs as a static Pod');
     const addresses = servers.map(advertisedAddress);
@@ -57,10 +63,10 @@ export default defineCheck({
     for (const address of published) {
       const here = servers.filter((_, i) => addresses[i] === address);
       const data = { address: excerpt(address) };
-      if (here.length === 0) report('stale', data, { key: address, related });
+      if (here.length === 0) report('stale', data, { key: address, related, repair });
       // The last API server never removes its own address.
       else if (servers.some(isReady) && !here.some(isReady))
-        report('notReady', data, { key: address, related: withNodes(here) });
+        report('notReady', data, { key: address, related: withNodes(here), repair });
     }
     for (const [i, server] of servers.entries()) {
       const address = addresses[i] ?? '';
@@ -69,8 +75,17 @@ export default defineCheck({
         report(
           'left',
           { address: excerpt(address) },
-          { key: server.metadata.name, since, related: withNodes([server]) },
+          { key: server.metadata.name, since, related: withNodes([server]), repair },
         );
     }
   },
 });
+
+/** Goes back to the default reconciler, `lease`. */
+function reconcile(servers: readonly Pod[]): Repair {
+  const flag = 'endpoint-reconciler-type';
+  const server = servers.find(pod => (flagsOf(pod)?.get(flag) ?? 'lease') !== 'lease');
+  const look = command`kubectl get endpointslices -n default -l kubernetes.io/service-name=kubernetes -o wide`;
+  const warning = 'If other control plane Nodes have the flag, run the command there too, one Node at a time.';
+  return { look, ...changeFlags(server && manifestOf(server), { [flag]: null }, warning) };
+}

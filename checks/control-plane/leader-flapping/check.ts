@@ -1,6 +1,15 @@
 import { EventsOf, earlier } from 'kubefault/documents';
 import { Lease, Pod } from 'kubefault/resources';
-import { defineCheck, eventTime, excerpt, formatDuration, plural, toRef, withNodes } from 'kubefault/sdk';
+import {
+  defineCheck,
+  eventTime,
+  excerpt,
+  formatDuration,
+  plural,
+  showComponentLogs,
+  toRef,
+  withNodes,
+} from 'kubefault/sdk';
 import { describeLead, growthOf } from './facts.ts';
 
 const EarlierLease = earlier(Lease);
@@ -22,7 +31,7 @@ export default defineCheck({
   },
   messages: { flapping: 'has changed its leader {times} since {from}; up to {allowed} in {window} are normal' },
   repair:
-    'kubectl logs -n kube-system -l component={object.name} --previous --ignore-errors  # shows why the Lease was lost',
+    'Find out in the log of the earlier leader why the Lease was lost. The usual cause is a slow etcd or API server.',
   causedBy: {
     'etcd/slow-disk': 'related',
     'etcd/leader-changes-frequent': 'cluster-wide',
@@ -45,7 +54,11 @@ export default defineCheck({
       return cannotTell('has changed its leader often, but some changes may be older than the window');
     const components = { matchExpressions: [{ key: 'component', operator: 'In', values: [name, 'etcd'] }] };
     const data = { times: plural(count, 'time'), from, allowed, window: formatDuration(window) };
-    report('flapping', data, { since, related: ({ list }) => withNodes(list(Pod, { namespace, labels: components })) });
+    report('flapping', data, {
+      since,
+      related: ({ list }) => withNodes(list(Pod, { namespace, labels: components })),
+      repair: () => ({ look: showComponentLogs(name, true) }),
+    });
   },
 
   evidence: (lease, { read }) => {

@@ -1,5 +1,6 @@
 import { Namespace, Pod } from 'kubefault/resources';
-import { defineCheck, excerpt, toRef } from 'kubefault/sdk';
+import { command, defineCheck, excerpt, showComponentLogs, toRef } from 'kubefault/sdk';
+import { releaseObjects } from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -14,12 +15,11 @@ export default defineCheck({
   messages: {
     notEmpty: {
       text: 'is stuck in Terminating since {time}, and still has objects: {problem}',
-      repair:
-        'kubectl get {resources} -n {object.name} -o yaml  # start the controllers that remove the finalizers of these objects',
+      repair: 'Start the controllers that remove the finalizers of the remaining objects.',
     },
     notEmptied: {
       text: 'is stuck in Terminating since {time}, and its objects cannot be deleted: {problem}',
-      repair: 'kubectl get apiservices  # repair or delete the API in the message; the deletion then continues',
+      repair: 'Repair or delete the API that the message names. The deletion then continues.',
     },
     notFinalized: {
       text: 'is stuck in Terminating since {time}, blocked by {problem}',
@@ -27,7 +27,7 @@ export default defineCheck({
     },
     notSeen: {
       text: 'is stuck in Terminating since {time}, and the namespace controller has not processed it',
-      repair: 'kubectl get pods -n kube-system -l component=kube-controller-manager  # runs the namespace controller',
+      repair: 'Repair kube-controller-manager, which runs the namespace controller.',
     },
   },
   causedBy: {
@@ -40,7 +40,12 @@ export default defineCheck({
     const { deletionTimestamp: time, finalizers = [], name } = namespace.metadata;
     if (time === undefined) return;
     const conditions = namespace.status?.conditions ?? [];
-    if (conditions.length === 0) return report('notSeen', { time }, { since: time });
+    if (conditions.length === 0)
+      return report(
+        'notSeen',
+        { time },
+        { since: time, repair: () => ({ look: showComponentLogs('kube-controller-manager') }) },
+      );
 
     const at = { since: time, notCausedBy: ['control-plane/controller-manager-inactive'] };
     // Conditions with status False mean that a step succeeded.
@@ -53,13 +58,18 @@ export default defineCheck({
       // `metrics.k8s.io/v1beta1: stale GroupVersion discovery` is about APIService v1beta1.metrics.k8s.io.
       const groups = [...problem.matchAll(/([\w.-]+)\/(v\d\w*): /g)];
       const related = groups.map(([, group, version]) => ({ kind: 'APIService', name: `${version}.${group}` }));
-      report('notEmptied', { time, problem }, { ...at, related });
+      report(
+        'notEmptied',
+        { time, problem },
+        { ...at, related, repair: () => ({ look: command`kubectl get apiservices` }) },
+      );
     } else if (open.length > 0) {
       report(
         'notEmpty',
-        { time, problem, resources: resources.join(',') || 'all' },
+        { time, problem },
         {
           ...at,
+          repair: () => releaseObjects(namespace, resources),
           *related({ list }) {
             if (resources.includes('pods')) yield* list(Pod, { namespace: name }).map(toRef);
           },

@@ -1,6 +1,7 @@
 import { Pod } from 'kubefault/resources';
 import { componentOf, defineCheck, excerpt, flagsOf, later, staticComponents, toRef } from 'kubefault/sdk';
 import { addressesOf, differences } from './facts.ts';
+import { likePeers } from './repair.ts';
 
 export default defineCheck({
   version: 2,
@@ -42,7 +43,7 @@ export default defineCheck({
       const expected = excerpt(others || '""');
       if (own === undefined) report('missing', { ...data, expected }, at);
       else if (others === undefined) report('added', { ...data, value }, at);
-      else report('differs', { ...data, value, expected }, at);
+      else report('differs', { ...data, value, expected }, { ...at, repair: () => likePeers(pod, flag, others) });
     }
   },
 });

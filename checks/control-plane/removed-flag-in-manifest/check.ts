@@ -1,6 +1,7 @@
 import { ConfigMap, Pod } from 'kubefault/resources';
 import { componentOf, defineCheck, excerpt, minorVersion } from 'kubefault/sdk';
 import { settingsOfComponent } from './facts.ts';
+import { removeSettings } from './repair.ts';
 
 const nouns = { flag: 'flag --', gate: 'feature gate ', plugin: 'admission plugin ' } as const;
 const released = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
@@ -41,7 +42,19 @@ export default defineCheck({
     for (const { kind, name, since } of removed) {
       const [setting, key] = [`${nouns[kind]}${excerpt(name, 80)}`, `${kind} ${name}`];
       const data = { setting, component, name: `${kind === 'flag' ? '--' : ''}${excerpt(name, 80)}` };
-      if (current !== undefined && since <= current) report('gone', { ...data, version: `v1.${current}` }, { key });
+      if (current !== undefined && since <= current)
+        report(
+          'gone',
+          { ...data, version: `v1.${current}` },
+          {
+            key,
+            repair: () =>
+              removeSettings(
+                pod,
+                removed.filter(setting => setting.since <= current),
+              ),
+          },
+        );
       else if (target !== undefined && since <= target)
         report('willBeGone', { ...data, version: `v1.${target}` }, { key });
     }

@@ -2,7 +2,7 @@ import type { Pod } from 'kubefault/resources';
 import { type Container, parseFlags, removedFeatureGates } from 'kubefault/sdk';
 
 /** A flag, feature gate or admission plugin on the command line of a component. */
-interface Setting {
+export interface Setting {
   readonly kind: 'flag' | 'gate' | 'plugin';
   readonly name: string;
 }
@@ -58,7 +58,7 @@ const removedSettings: readonly RemovedSetting[] = components.flatMap(component 
   ...(component === 'kube-apiserver' ? rowsOf(component, 'plugin', plugins) : []),
 ]);
 
-const pluginFlags = new Set(['enable-admission-plugins', 'disable-admission-plugins', 'admission-control']);
+export const pluginFlags = new Set(['enable-admission-plugins', 'disable-admission-plugins', 'admission-control']);
 
 /**
  * Finds the flags on a command line, and the feature gates and admission plugins in their values. Words before the

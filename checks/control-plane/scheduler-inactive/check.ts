@@ -5,6 +5,8 @@ import {
   formatReadiness,
   leaseAge,
   plural,
+  type Repair,
+  showComponentLogs,
   staticComponents,
   toRef,
   withNodes,
@@ -12,6 +14,8 @@ import {
 import { electsLeader, waitingPods, wasScheduled } from './facts.ts';
 
 const own = { kind: 'Lease', namespace: 'kube-system', name: 'kube-scheduler' } as const;
+
+const repair = (): Repair => ({ look: showComponentLogs(own.name) });
 
 export default defineCheck({
   version: 3,
@@ -31,8 +35,7 @@ export default defineCheck({
     noHolder: 'has no holderIdentity, so no kube-scheduler is the leader',
     notConsidered: 'does not exist, and no scheduler has tried to schedule {pods}, Pending since {created}',
   },
-  repair:
-    'kubectl logs -n kube-system -l component=kube-scheduler --tail=20  # if there is no Pod, restore its manifest',
+  repair: 'Correct the error in the log of kube-scheduler. If there is no Pod, restore its manifest.',
   causedBy: {
     'control-plane/component-not-ready': 'related',
     'control-plane/component-error-logs': 'related',
@@ -47,7 +50,8 @@ export default defineCheck({
     const schedulers = (): readonly Pod[] => derive(staticComponents).get(own.name) ?? [];
     const leader = examineLeader(lease, own.name, { list }, time => older(time, options.maxAge));
     if (leader && 'skip' in leader) return skip(leader.skip);
-    if (leader) return report(leader.message, leader.data, { since: leader.since, related: withNodes(schedulers()) });
+    if (leader)
+      return report(leader.message, leader.data, { since: leader.since, related: withNodes(schedulers()), repair });
     if (lease) return;
     const { all, ignored, created } = waitingPods(list(Pod));
     // If a cluster has only one control plane Node, its installer may switch off leader election.
@@ -58,7 +62,7 @@ export default defineCheck({
     if (ignored.length === 0) return;
     const data = { pods: plural(ignored.length, 'Pod'), created: created ?? 'an unknown time' };
     const related = [...ignored.slice(0, 10).map(toRef), ...withNodes(schedulers())];
-    report('notConsidered', data, { since: created, related });
+    report('notConsidered', data, { since: created, related, repair });
   },
 
   evidence: (lease, { derive, list }) => [

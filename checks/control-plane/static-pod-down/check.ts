@@ -1,7 +1,17 @@
 import { ControlPlaneMachines, vitalComponents } from 'kubefault/documents';
 import { Cluster, Node } from 'kubefault/resources';
-import { defineCheck, etcdComplaintOn, excerpt, joinSome, staticPodOn } from 'kubefault/sdk';
+import { defineCheck, etcdComplaintOn, excerpt, joinSome, showJournal, staticPodOn } from 'kubefault/sdk';
 import { expiredFiles, isExpected, missingFiles, silentMachines, stoppedUnit, unknownFlag } from './facts.ts';
+import {
+  correctFlag,
+  correctPath,
+  findManifest,
+  renewCertificates,
+  resume,
+  showFile,
+  startContainer,
+  startUnit,
+} from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -16,16 +26,16 @@ export default defineCheck({
   messages: {
     nodeStopped: {
       text: 'is a container in state {state}',
-      repair: 'docker {verb} {node}  # or podman or nerdctl, if kind uses one of them',
+      repair: 'Start the container {node}.',
     },
     unitStopped: {
       text: 'cannot start {components}: the systemd unit {unit} is {state}{reason}',
-      repair: 'systemctl restart {unit}  # on Node {node}. If the unit fails again: journalctl -u {unit} -n 50',
+      repair: 'Correct the error in the log of {unit} on Node {node}, then restart the unit.',
     },
     certificatesExpired: {
       text: 'has certificates of the control plane that have expired: {files}',
       repair:
-        'kubeadm certs renew all  # on Node {node}, then restart its static Pods; a ca.crt needs a manual rotation',
+        'Renew the certificates on Node {node}, then restart its static Pods. A certificate authority needs a manual rotation.',
     },
     manifestMissing: {
       text: 'has no manifest in {folder}',
@@ -50,7 +60,7 @@ export default defineCheck({
     },
     frozen: {
       text: 'does not answer, because a signal has stopped its process',
-      repair: 'pkill -CONT -x {component}  # on Node {node}',
+      repair: 'Send the signal CONT to {component} on Node {node}.',
     },
     notStarted: {
       text: 'is not started by the kubelet: {line}',
@@ -67,17 +77,27 @@ export default defineCheck({
       const { node, stopped, folder = '/etc/kubernetes/manifests', kubeletFailure } = machine;
       const onNode = { on: { kind: 'Node', name: node } };
       if (stopped) {
-        report('nodeStopped', { state: stopped, verb: stopped === 'paused' ? 'unpause' : 'start', node }, onNode);
+        report('nodeStopped', { state: stopped, node }, { ...onNode, repair: () => startContainer(machine) });
         continue;
       }
       const expired = expiredFiles(machine);
-      if (expired.length > 0) report('certificatesExpired', { files: joinSome(expired, 3), node }, onNode);
+      if (expired.length > 0)
+        report(
+          'certificatesExpired',
+          { files: joinSome(expired, 3), node },
+          { ...onNode, repair: () => renewCertificates(node, folder, expired) },
+        );
 
       const expected = vitalComponents.filter(component => isExpected(machine, component));
       const absent = expected.filter(component => machine[component]?.process === 'absent');
       const unit = stoppedUnit(machine, absent);
       const reason = unit?.unit === 'kubelet' && kubeletFailure ? `: ${excerpt(kubeletFailure, 300)}` : '';
-      if (unit) report('unitStopped', { ...unit, components: absent.join(' and '), reason, node }, onNode);
+      if (unit)
+        report(
+          'unitStopped',
+          { ...unit, components: absent.join(' and '), reason, node },
+          { ...onNode, repair: () => startUnit(node, unit) },
+        );
 
       // During an outage, control-plane/api-server-down reports an API server that has ended because of etcd.
       const isEtcdReported =
@@ -91,18 +111,38 @@ export default defineCheck({
         const data = { component, node, file, folder };
         const flag = unknownFlag(found);
         const missing = missingFiles(found);
-        for (const { message, ...names } of missing) report(message, { ...data, ...names }, { ...at, key: names.path });
-        if (flag) report('unknownFlag', { ...data, ...flag }, at);
-        else if (process === 'frozen') report('frozen', data, at);
+        for (const { message, ...names } of missing)
+          report(
+            message,
+            { ...data, ...names },
+            { ...at, key: names.path, repair: () => correctPath(machine, component, names.path) },
+          );
+        if (flag)
+          report(
+            'unknownFlag',
+            { ...data, ...flag },
+            { ...at, repair: () => correctFlag(machine, component, flag.file) },
+          );
+        else if (process === 'frozen') report('frozen', data, { ...at, repair: () => resume(node, component) });
         else if (process === undefined) cannotTell(`Node ${node} does not show whether ${component} runs`);
         else if (process === 'running' || missing.length > 0 || unit?.unit === component) continue;
-        else if (!first) report('manifestMissing', data, at);
-        else if (error) report('manifestBroken', { ...data, error }, at);
+        else if (!first) report('manifestMissing', data, { ...at, repair: () => findManifest(node, component) });
+        else if (error) report('manifestBroken', { ...data, error }, { ...at, repair: () => showFile(node, file) });
         // The stopped kubelet or container runtime is the cause. The log only explains the last exit.
         else if (unit) continue;
-        else if (kubeletError) report('notStarted', { ...data, line: excerpt(kubeletError, 400) }, at);
+        else if (kubeletError)
+          report(
+            'notStarted',
+            { ...data, line: excerpt(kubeletError, 400) },
+            { ...at, repair: () => ({ look: showJournal(node, 'kubelet') }) },
+          );
         else if (component === 'kube-apiserver' && isEtcdReported && etcdComplaintOn(machine)) continue;
-        else if (log?.end && !log.isOutdated) report('ended', { ...data, line: excerpt(log.end, 400) }, at);
+        else if (log?.end && !log.isOutdated)
+          report(
+            'ended',
+            { ...data, line: excerpt(log.end, 400) },
+            { ...at, repair: () => correctFlag(machine, component, file) },
+          );
         else cannotTell(`${component} does not run on Node ${node}, and no log names a reason yet`);
       }
     }

@@ -15,6 +15,7 @@ import {
   machinesInOutage,
   manifestPodOn,
   type Reader,
+  unknownFlagIn,
   urlsIn,
 } from 'kubefault/sdk';
 
@@ -76,12 +77,12 @@ export function expiredFiles(machine: ControlPlaneMachine): readonly string[] {
   return [...new Set(expired.map(({ hostPath, expired }) => `${hostPath} (${expired})`))];
 }
 
-/** The flag that the log calls unknown, if a manifest still has this flag. The first text is of pflag, the second of etcd. */
+/** The flag that the log calls unknown, if a manifest still has this flag. */
 export function unknownFlag({
   log,
   manifests = [],
 }: ComponentOnMachine): { readonly flag: string; readonly file: string } | undefined {
-  const [, flag = ''] = /(?:unknown flag|flag provided but not defined): --?([\w.-]+)/.exec(log?.end ?? '') ?? [];
+  const flag = unknownFlagIn(log?.end ?? '') ?? '';
   const { file } = manifests.find(({ pod }) => pod && flagsOf(pod)?.has(flag.replaceAll('_', '-'))) ?? {};
   return file === undefined ? undefined : { flag, file };
 }

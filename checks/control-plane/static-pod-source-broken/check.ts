@@ -1,6 +1,7 @@
 import { NodeSettings } from 'kubefault/documents';
 import { Node } from 'kubefault/resources';
 import { defineCheck, excerpt, isControlPlaneNode, kubeletSetting, settingsOfMachine } from 'kubefault/sdk';
+import { moveAside, readFolder, showManifest } from './repair.ts';
 
 const folder = '/etc/kubernetes/manifests';
 
@@ -23,7 +24,7 @@ export default defineCheck({
     unreadable: 'has a static Pod manifest that the kubelet cannot read: {line}',
     copies: {
       text: 'has {file} among its static Pod manifests, and the kubelet may start this copy',
-      repair: 'mv --backup=numbered /etc/kubernetes/manifests/{file} /root/  # on Node {object.name}',
+      repair: 'Move {file} out of /etc/kubernetes/manifests on Node {object.name}.',
     },
   },
   repair:
@@ -37,13 +38,19 @@ export default defineCheck({
     if (!manifests) return skip('runs no component as a static Pod');
     const found = kubeletSetting(settings, 'staticPodPath')?.replace(/\/$/, '');
     if (found === undefined) return skip('has no kubelet whose flags or configuration file were found');
-    if (found !== folder) report('otherFolder', { found: found || '(not set)' });
+    if (found !== folder)
+      report(
+        'otherFolder',
+        { found: found || '(not set)' },
+        { repair: () => readFolder(node, settings, found, folder) },
+      );
     const line = kubeletErrors.split('\n').findLast(text => /manifest file|Unable to read config path/.test(text));
-    if (line) report('unreadable', { line: excerpt(line) });
+    if (line) report('unreadable', { line: excerpt(line) }, { repair: () => showManifest(node, line) });
     const files = manifests.split('\n');
     for (const file of files) {
       const original = /^(.*\.(?:yaml|json))\W+\w*$/.exec(file)?.[1];
-      if (original && files.includes(original)) report('copies', { file }, { key: file });
+      if (original && files.includes(original))
+        report('copies', { file }, { key: file, repair: () => moveAside(node, `${folder}/${file}`) });
     }
   },
 });

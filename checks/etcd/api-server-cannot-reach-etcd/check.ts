@@ -1,6 +1,6 @@
 import { ApiServerReadyz } from 'kubefault/documents';
 import { Cluster, Pod } from 'kubefault/resources';
-import { defineCheck, excerpt, formatReadiness, staticComponents, withNodes } from 'kubefault/sdk';
+import { defineCheck, excerpt, formatReadiness, showComponentLogs, staticComponents, withNodes } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -15,7 +15,7 @@ export default defineCheck({
   grace: '15s',
   messages: { unusable: 'its API server cannot use etcd: /readyz reports that {checks} failed' },
   repair:
-    'crictl ps -a --name etcd  # on each control plane Node; then read the log of etcd, and --etcd-servers of the API server',
+    'Check on each control plane Node that etcd runs. Then read its log in /var/log/pods, and check --etcd-servers of the API server.',
   causedBy: {
     'etcd/quorum-lost': 'cluster-wide',
     'control-plane/api-server-down': 'cluster-wide',
@@ -36,7 +36,7 @@ export default defineCheck({
       { checks: excerpt(failing.join(', ')) },
       {
         // If lists fail too, the problem is more than a slow answer of etcd.
-        ...(outage !== undefined && { grace: 0 }),
+        ...(outage === undefined ? { repair: () => ({ look: showComponentLogs('etcd') }) } : { grace: 0 }),
         *related({ derive }) {
           const pods = derive(staticComponents);
           yield* withNodes([...(pods.get('etcd') ?? []), ...(pods.get('kube-apiserver') ?? [])]);

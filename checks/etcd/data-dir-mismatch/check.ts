@@ -1,6 +1,7 @@
 import { Pod } from 'kubefault/resources';
-import { componentOf, defineCheck, excerpt, flagsOf, mountedFile } from 'kubefault/sdk';
+import { componentOf, defineCheck, excerpt, flagsOf, mountedFile, type Repair } from 'kubefault/sdk';
 import { startsEtcd } from './facts.ts';
+import { useVolume } from './repair.ts';
 
 export default defineCheck({
   version: 3,
@@ -15,8 +16,7 @@ export default defineCheck({
     elsewhere: 'has --data-dir {dir} outside of any hostPath volume, so a container restart loses the data',
     unset: 'has no --data-dir, so a container restart loses the data',
   },
-  repair:
-    'Save a snapshot (etcdctl snapshot save), then put --data-dir on a hostPath volume in /etc/kubernetes/manifests/etcd.yaml.',
+  repair: 'Save a snapshot of etcd. Then put --data-dir on a hostPath volume in /etc/kubernetes/manifests/etcd.yaml.',
 
   examine(pod, { cannotTell, report, skip }) {
     if (componentOf(pod) !== 'etcd') return skip('is not a static Pod of etcd');
@@ -30,10 +30,11 @@ export default defineCheck({
     if (dir === '' && container.env?.some(({ name }) => name === 'ETCD_DATA_DIR'))
       return skip('takes its data directory from ETCD_DATA_DIR, whose value is masked');
     if (!dir && !startsEtcd(container)) return skip('another program starts etcd and sets --data-dir');
-    if (!dir) return report('unset', {});
+    const repair = (): Repair => useVolume(pod, container);
+    if (!dir) return report('unset', {}, { repair });
     const volume = mountedFile({ volumes }, container, dir)?.volume;
     const isOnNode = volume !== undefined && volumes.some(({ name, hostPath }) => name === volume && hostPath?.path);
-    if (!isOnNode) report('elsewhere', { dir: excerpt(dir) });
+    if (!isOnNode) report('elsewhere', { dir: excerpt(dir) }, { repair });
   },
 
   evidence: ({ spec }) =>

@@ -1,6 +1,16 @@
 import { ApiServerMetrics } from 'kubefault/documents';
 import { Cluster, Pod } from 'kubefault/resources';
-import { componentOf, defineCheck, flagsOf, formatBytes, isLive } from 'kubefault/sdk';
+import {
+  componentOf,
+  defineCheck,
+  defragment,
+  etcdKey,
+  flagsOf,
+  formatBytes,
+  isLive,
+  type Reader,
+  type Repair,
+} from 'kubefault/sdk';
 
 /** The default of --quota-backend-bytes. */
 const defaultQuota = 2 * 1024 ** 3;
@@ -31,7 +41,8 @@ export default defineCheck({
     },
   },
   messages: { nearQuota: 'has an etcd database of {size}, and at its quota of {quota} writes fail with NOSPACE' },
-  repair: 'etcdctl defrag  # for each member in turn. Then find what grows: kubectl get events -A | wc -l',
+  repair:
+    'Defragment each member in turn. If the database stays large, delete objects that nobody needs, or raise --quota-backend-bytes.',
 
   examine(_, { cannotTell, list, options, read, report, skip }) {
     const quota = options.quotaBytes || lowestQuota(list(Pod, { namespace: 'kube-system' }));
@@ -40,9 +51,19 @@ export default defineCheck({
     if (sizes.length === 0) return cannotTell('the API server does not report the size of etcd');
     const size = Math.max(...sizes.map(({ value }) => value));
     if (size > quota * options.maxQuotaRatio)
-      report('nearQuota', { size: formatBytes(size), quota: formatBytes(quota) });
+      report('nearQuota', { size: formatBytes(size), quota: formatBytes(quota) }, { repair: shrink });
   },
 });
+
+function shrink(reader: Pick<Reader<typeof Pod>, 'list'>): Repair {
+  const key = etcdKey(reader);
+  if (!key || key === 'unknown') return {};
+  return {
+    fix: defragment(key),
+    warning: 'Each member pauses in turn, so that requests can fail for some seconds.',
+    advice: 'If the database stays large, delete objects that nobody needs, or raise --quota-backend-bytes.',
+  };
+}
 
 /** The first member that is full stops all writes. Undefined: no member shows a quota. */
 function lowestQuota(pods: readonly Pod[]): number | undefined {

@@ -1,6 +1,7 @@
 import { Pod } from 'kubefault/resources';
 import { componentOf, defineCheck, excerpt, flagsOf, isReady, isServed, overlap, urlsIn } from 'kubefault/sdk';
 import { problemOf } from './facts.ts';
+import { addSlashes } from './repair.ts';
 
 /** The flags for the URLs that etcd listens on, and for the URLs that etcd advertises. */
 const pairs = [
@@ -37,7 +38,12 @@ export default defineCheck({
     for (const flag of pairs.flatMap(({ listen, advertise }) => [listen, advertise]))
       for (const url of urlsIn(flags.get(flag))) {
         const problem = problemOf(flag, url);
-        if (problem) report('malformed', { flag, url: excerpt(url), problem }, { key: `${flag} ${url}` });
+        if (problem)
+          report(
+            'malformed',
+            { flag, url: excerpt(url), problem },
+            { key: `${flag} ${url}`, repair: () => addSlashes(pod, flag) },
+          );
       }
     const [forClients, forPeers] = pairs.map(({ listen }) => urlsIn(flags.get(listen)));
     const shared = forClients?.find(url => forPeers?.some(other => overlap(url, other)));

@@ -1,5 +1,6 @@
 import { ConfigMap, Node, Pod } from 'kubefault/resources';
 import {
+  changeFlags,
   clientUrlsOf,
   componentOf,
   defineCheck,
@@ -8,6 +9,9 @@ import {
   flagsOf,
   isUnready,
   leadsToMember,
+  localUrlOf,
+  manifestOf,
+  type Repair,
   staticComponents,
   toRef,
   urlsIn,
@@ -59,13 +63,19 @@ export default defineCheck({
     }));
     if (members.length === 0 && external.length === 0) return skip('uses an etcd whose members the API does not show');
     if (listeners.some(listener => listener.urls.length === 0)) return skip('uses an etcd that does not show its URLs');
-    const at = { related: members.map(toRef) };
-    for (const url of urls)
-      if (
+    const wrong = urls.filter(
+      url =>
         !leadsToMember(url, name, [...listeners, { node: name, urls: external }]) &&
-        !options.allowedEndpoints.includes(url)
-      )
-        report('noMember', { url: excerpt(url) }, { ...at, key: url });
+        !options.allowedEndpoints.includes(url),
+    );
+    function repair(): Repair {
+      const own = members.filter(({ spec }) => spec?.nodeName === name).flatMap(member => localUrlOf(member) ?? []);
+      const right = [...own, ...external];
+      const servers = new Set([...urls.filter(url => !wrong.includes(url)), ...right]);
+      return right.length > 0 ? changeFlags(manifestOf(pod), { 'etcd-servers': [...servers].join(',') }) : {};
+    }
+    const at = { related: members.map(toRef), repair };
+    for (const url of wrong) report('noMember', { url: excerpt(url) }, { ...at, key: url });
     for (const url of external) if (!urls.includes(url)) report('notUsed', { url: excerpt(url) }, { ...at, key: url });
   },
 

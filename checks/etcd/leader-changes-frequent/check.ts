@@ -1,6 +1,6 @@
 import { PodLogSample } from 'kubefault/documents';
 import { Cluster, Pod } from 'kubefault/resources';
-import { componentOf, defineCheck, isLive, prefetch, toRef } from 'kubefault/sdk';
+import { componentOf, defineCheck, isLive, prefetch, showComponentLogs, toRef } from 'kubefault/sdk';
 
 /** Matches the line that a member logs for a new leader. The group is the term, which increases with each election. */
 const newLeader = /\b(?:elected leader \w+|changed leader from \w+ to \w+) at term (\d+)/;
@@ -48,6 +48,10 @@ export default defineCheck({
     }
     const [since] = [...elections.values()].toSorted();
     if (since !== undefined && elections.size > options.maxChanges)
-      report('frequent', { count: elections.size, since }, { since, related: members.map(toRef) });
+      report(
+        'frequent',
+        { count: elections.size, since },
+        { since, related: members.map(toRef), repair: () => ({ look: showComponentLogs('etcd') }) },
+      );
   },
 });

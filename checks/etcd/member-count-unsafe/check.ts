@@ -23,7 +23,7 @@ export default defineCheck({
       severity: 'low',
     },
   },
-  repair: 'kubeadm join ADDRESS --control-plane ...  # adds a control plane Node with a member. An odd number is best',
+  repair: 'Add a control plane Node with a member of etcd. An odd number of members is best.',
   causedBy: { 'control-plane/component-missing': 'cluster-wide', 'etcd/stale-member': 'cluster-wide' },
 
   examine(_, { derive, get, list, options, report, skip }) {

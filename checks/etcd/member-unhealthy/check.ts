@@ -11,6 +11,8 @@ import {
   hasFailedContainer,
   isBeingDeleted,
   lastLogLines,
+  repairComponent,
+  showLog,
   unreadiness,
   withNodes,
 } from 'kubefault/sdk';
@@ -79,7 +81,12 @@ export default defineCheck({
       ).length;
       const quorum = Math.floor(members.length / 2) + 1;
       const data = { problem, healthy, members: members.length, quorum, node };
-      return report('notReady', data, { since, related, hasHealthyPeer: () => healthy >= quorum });
+      return report('notReady', data, {
+        since,
+        related,
+        hasHealthyPeer: () => healthy >= quorum,
+        repair: reader => repairComponent(pod, reader),
+      });
     }
     const isRecent = (time: string): boolean => !older(time, options.window);
     for (const { container, times, last } of frequentRestarts(pod, options.maxRestarts, isRecent)) {
@@ -87,7 +94,7 @@ export default defineCheck({
       // Each crash renews `since`, so a grace would never end.
       const at = { key: container, since: last.endedAt, recurs: true, grace: 0, related } as const;
       const data = { container, times, node, ...last };
-      report('restarts', data, at);
+      report('restarts', data, { ...at, repair: () => ({ look: showLog(pod, container, true) }) });
     }
     if (containersWithoutState(pod).length > 0) cannotTell('the state of a container is not reported');
   },

@@ -1,6 +1,6 @@
 import { ControlPlaneMachines } from 'kubefault/documents';
 import { Cluster } from 'kubefault/resources';
-import { defineCheck, machinesInOutage, nodesWithPods } from 'kubefault/sdk';
+import { defineCheck, machinesInOutage, nodesWithPods, showLogFiles } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -28,7 +28,14 @@ export default defineCheck({
     // If one member has a leader, the other members are only cut off from the majority.
     if (running.length === 0 || !running.every(({ etcd }) => etcd?.log?.lacksLeader)) return;
     const nodes = running.map(({ node }) => `Node ${node}`).join(', ');
-    report('noLeader', { nodes }, { related: nodesWithPods(machines, 'etcd') });
+    report(
+      'noLeader',
+      { nodes },
+      {
+        related: nodesWithPods(machines, 'etcd'),
+        repair: () => ({ look: running.map(({ node }) => showLogFiles(node, 'etcd'))[0] }),
+      },
+    );
   },
 
   evidence: ({ outage }, { read }) =>

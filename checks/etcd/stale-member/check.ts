@@ -1,6 +1,15 @@
-import { EtcdMembers } from 'kubefault/documents';
+import { type EtcdKey, EtcdMembers } from 'kubefault/documents';
 import { Cluster, Node, Pod } from 'kubefault/resources';
-import { canonicalHost, defineCheck, etcdKey, excerpt, parseEtcdUrl } from 'kubefault/sdk';
+import {
+  canonicalHost,
+  command,
+  defineCheck,
+  etcdctl,
+  etcdKey,
+  excerpt,
+  parseEtcdUrl,
+  type Repair,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -16,7 +25,7 @@ export default defineCheck({
   messages: {
     stale: {
       text: 'has etcd member {member} at {address} without a Node; the member still counts for the quorum',
-      repair: 'etcdctl member list; etcdctl member remove ID  # on a control plane Node',
+      repair: 'If its machine is gone for good, remove the member from etcd.',
     },
   },
 
@@ -33,10 +42,25 @@ export default defineCheck({
       const addresses = peerURLs.map(url => parseEtcdUrl(url)?.host ?? excerpt(url));
       if (known.has(name) || addresses.some(address => known.has(address))) continue;
       const member = name === '' ? '(never started)' : excerpt(name);
-      report('stale', { member, address: addresses[0] ?? 'no address' }, { key: peerURLs[0] ?? name });
+      report(
+        'stale',
+        { member, address: addresses[0] ?? 'no address' },
+        { key: peerURLs[0] ?? name, repair: () => removeMember(key, peerURLs[0]) },
+      );
     }
   },
 });
+
+/** The command looks up the id of the member, because a number in JSON cannot hold its 64 bits. */
+function removeMember(key: EtcdKey, peerUrl: string | undefined): Repair {
+  const members = etcdctl(key, command`member list`);
+  if (peerUrl === undefined) return { look: members };
+  return {
+    fix: etcdctl(key, command`member remove $( ${members} | grep -F ${`, ${peerUrl},`} | cut -d, -f1 )`),
+    warning:
+      'Run this only if the machine is gone for good, and no Node is joining. A removed member cannot return with its data.',
+  };
+}
 
 const addressesOf = ({ status }: Node): readonly string[] =>
   (status?.addresses ?? []).flatMap(({ address }) => address ?? []);

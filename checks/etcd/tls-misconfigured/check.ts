@@ -1,6 +1,7 @@
 import { Pod } from 'kubefault/resources';
 import { componentOf, defineCheck, excerpt, flagsOf, isReady } from 'kubefault/sdk';
 import { tlsProblems } from './facts.ts';
+import { addFile } from './repair.ts';
 
 export default defineCheck({
   version: 2,
@@ -32,12 +33,12 @@ export default defineCheck({
     if (component === 'etcd') {
       if (flags.has('config-file')) return skip('uses --config-file, and the API does not show that file');
       for (const { problem, url, ...data } of tlsProblems(flags))
-        report(problem, { ...data, url: excerpt(url) }, { key: data.flag });
+        report(problem, { ...data, url: excerpt(url) }, { key: data.flag, repair: () => addFile(pod, data.flag) });
       return;
     }
     // An API server that is Ready shows that its etcd requires no certificate. Then the finding is on etcd.
     const isEncrypted = flags.get('etcd-servers')?.includes('https://') ?? false;
     const flag = ['etcd-certfile', 'etcd-keyfile'].find(name => !flags.has(name));
-    if (isEncrypted && flag && !isReady(pod)) report('noCertificate', { flag });
+    if (isEncrypted && flag && !isReady(pod)) report('noCertificate', { flag }, { repair: () => addFile(pod, flag) });
   },
 });

@@ -1,6 +1,20 @@
-import { PodLog, NodeSettings } from 'kubefault/documents';
+import { NodeSettings, PodLog } from 'kubefault/documents';
 import { EndpointSlice, Node, Pod } from 'kubefault/resources';
-import { condition, defineCheck, failedServersOn, hasReadyWorker, isLeaving, kubeletSilenced, ifSeen, machineOf, reviveKubelet, showKubeletJournal, systemdUnits, whyNoScriptRunsOn, type Reader } from 'kubefault/sdk';
+import {
+  condition,
+  defineCheck,
+  failedServersOn,
+  hasReadyWorker,
+  ifSeen,
+  isLeaving,
+  kubeletSilenced,
+  machineOf,
+  type Reader,
+  reviveKubelet,
+  showKubeletJournal,
+  systemdUnits,
+  whyNoScriptRunsOn,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,

@@ -1,6 +1,13 @@
 import { KubeletHealthz, type KubeletProblem, PodLog } from 'kubefault/documents';
 import { EndpointSlice, Node, Pod } from 'kubefault/resources';
-import { defineCheck, excerpt, failedServersOn, isVirtualNode, kubeletSilenced, showKubeletJournal } from 'kubefault/sdk';
+import {
+  defineCheck,
+  excerpt,
+  failedServersOn,
+  isVirtualNode,
+  kubeletSilenced,
+  showKubeletJournal,
+} from 'kubefault/sdk';
 
 /** The message for each problem that this check reports. */
 const messages: Partial<Record<KubeletProblem, 'unhealthy' | 'noAnswer' | 'cannotAsk'>> = {

@@ -8,6 +8,9 @@ import {
   isUnready,
   isVirtualNode,
   kubeletSilenced,
+  type Repair,
+  reviveKubelet,
+  showKubeletJournal,
 } from 'kubefault/sdk';
 
 export default defineCheck({

@@ -102,7 +102,7 @@ function release({ metadata }: Pod, node: Node, isSilent: boolean): Repair {
   }
   if (!isSilent) return {};
   return {
-    fix: command`kubectl taint ${node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`,
+    fix: command`kubectl taint node ${node.metadata.name} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`,
     warning:
       'Run this only if the machine is off: otherwise two Pods can write to one volume. Deletes all Pods of the Node. Remove the taint when the Node is back.',
   };

@@ -7,4 +7,6 @@ export default defineScenario({
       { on: 'APIService v1alpha1.reports.example.com', message: 'unavailable' },
     ],
   },
+  // Discovery fails while an APIService is unavailable.
+  works: ({ kubectl }) => kubectl(['api-resources']),
 });

@@ -23,5 +23,6 @@ export default defineScenario({
     // This field changes no Pod.
     await kubectl(['patch', 'deployment', 'cart', '-p', '{"spec":{"revisionHistoryLimit":5}}']);
   },
+  works: ({ kubectl }) => kubectl(['rollout', 'status', 'deployment/cart', '--timeout=10s']),
   repair: ({ onNode }) => onNode('control-plane', `${asNew(removed)} && mv ${removed} ${manifest}`),
 });

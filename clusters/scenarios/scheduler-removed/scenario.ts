@@ -11,5 +11,7 @@ export default defineScenario({
     'control-plane/scheduler-inactive': [{ on: 'Lease kube-system/kube-scheduler', message: 'noHolder' }],
   },
   fault: ({ onNode }) => onNode('control-plane', `mv ${manifest} ${removed}`),
+  works: ({ kubectl }) =>
+    kubectl(['--namespace', 'kube-system', 'wait', 'pod', '-l', 'component=kube-scheduler', '--for=condition=Ready']),
   repair: ({ onNode }) => onNode('control-plane', `${asNew(removed)} && mv ${removed} ${manifest}`),
 });
