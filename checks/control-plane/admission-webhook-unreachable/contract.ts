@@ -26,6 +26,7 @@ export default defineContract(check, {
         evidence: [
           'webhook rules.shop.example.com: CREATE of deployments; failurePolicy Fail, timeout 10s, in all namespaces',
         ],
+        fix: 'kubectl delete validatingwebhookconfiguration/shop-rules',
       },
     ],
     'fail-default-policy': [{ on: 'MutatingWebhookConfiguration shop-rules', message: 'blocks' }],
@@ -34,6 +35,7 @@ export default defineContract(check, {
         on,
         message: 'blocks',
         text: 'webhook rules.shop.example.com blocks matching requests: Service shop/rules has no port 8443',
+        fix: 'kubectl patch validatingwebhookconfiguration/shop-rules -p \'{"webhooks":[{"name":"rules.shop.example.com","clientConfig":{"service":{"port":443}}}]}\'',
       },
     ],
     'fail-none-ready': [
@@ -41,6 +43,7 @@ export default defineContract(check, {
         on,
         message: 'blocks',
         text: 'webhook rules.shop.example.com blocks matching requests: Service shop/rules has no ready endpoint for port 443',
+        fix: 'kubectl patch validatingwebhookconfiguration/shop-rules -p \'{"webhooks":[{"name":"rules.shop.example.com","failurePolicy":"Ignore"}]}\'',
       },
     ],
     'fail-headless': [
@@ -66,6 +69,7 @@ export default defineContract(check, {
         on,
         message: 'untrusted',
         text: 'webhook rules.shop.example.com has no caBundle: calls fail with x509 unless the API server already trusts its CA',
+        fix: null,
       },
     ],
     'fail-ca-empty-and-ignored': [
@@ -115,12 +119,45 @@ export default defineContract(check, {
         text: 'webhook rules.shop.example.com is skipped (failurePolicy Ignore): Service shop/rules does not exist',
       },
     ],
-    'fail-second-webhook': [{ on, message: 'blocks' }],
-    'fail-webhook-left-behind': [{ on: 'ValidatingWebhookConfiguration image-policy', message: 'blocks' }],
+    'fail-second-webhook': [
+      {
+        on,
+        message: 'blocks',
+        fix: 'kubectl patch validatingwebhookconfiguration/shop-rules -p \'{"webhooks":[{"name":"rules.shop.example.com","$patch":"delete"}]}\'',
+      },
+    ],
+    'fail-webhook-left-behind': [
+      {
+        on: 'ValidatingWebhookConfiguration image-policy',
+        message: 'blocks',
+        fix: 'kubectl delete validatingwebhookconfiguration/image-policy',
+      },
+    ],
     'fail-vital-subresources': [
       { on, message: 'blocksSystem' },
       { on, message: 'blocksSystem' },
       { on, message: 'blocksSystem' },
+    ],
+    'fail-service-misspelt': [
+      {
+        on: 'ValidatingWebhookConfiguration shop-rules',
+        message: 'blocks',
+        fix: 'kubectl patch validatingwebhookconfiguration/shop-rules -p \'{"webhooks":[{"name":"rules.shop.example.com","clientConfig":{"service":{"name":"rules"}}}]}\'',
+      },
+    ],
+    'fail-service-missing-beside-pods': [
+      {
+        on: 'ValidatingWebhookConfiguration shop-rules',
+        message: 'blocks',
+        fix: 'kubectl patch validatingwebhookconfiguration/shop-rules -p \'{"webhooks":[{"name":"rules.shop.example.com","failurePolicy":"Ignore"}]}\'',
+      },
+    ],
+    'fail-one-webhook-left-behind': [
+      {
+        on: 'ValidatingWebhookConfiguration shop-rules',
+        message: 'blocks',
+        fix: 'kubectl patch validatingwebhookconfiguration/shop-rules -p \'{"webhooks":[{"name":"rules.shop.example.com","$patch":"delete"}]}\'',
+      },
     ],
   },
   notApplicable: ['na-no-webhooks', 'na-no-rules'],

@@ -12,6 +12,8 @@ export default defineContract(check, {
         on: cluster,
         message: 'notRunning',
         text: 'its API server does not answer, and does not run on Node cp-1, Node cp-2',
+        fix: null,
+        look: 'journalctl -u kubelet -n 100 --no-pager',
       },
     ],
     'fail-wrong-address': [
@@ -19,6 +21,7 @@ export default defineContract(check, {
         on: server,
         message: 'wrongEtcd',
         text: 'has --etcd-servers=https://127.0.0.1:2399, but etcd listens on https://127.0.0.1:2379,https://10.0.0.1:2379',
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/kube-apiserver.yaml /root/ && sed -i 's|--etcd-servers=https://127\\.0\\.0\\.1:2399|--etcd-servers=https://127.0.0.1:2379|' /etc/kubernetes/manifests/kube-apiserver.yaml",
       },
       { on: 'Pod kube-system/kube-apiserver-cp-2', message: 'wrongEtcd' },
     ],
@@ -27,10 +30,21 @@ export default defineContract(check, {
         on: server,
         message: 'noEtcd',
         text: 'cannot use etcd at https://127.0.0.1:2379: connection error: connection refused',
+        fix: null,
+        look: "find /var/log/pods -path '*/kube-system_etcd-*.log' -exec tail -n 20 {} +",
       },
     ],
-    'fail-external-etcd': [{ on: server, message: 'noEtcd' }],
-    'fail-balancer-stopped': [{ on: cluster, message: 'balancerStopped' }],
+    'fail-external-etcd': [
+      {
+        on: server,
+        message: 'noEtcd',
+        fix: null,
+        look: "find /var/log/pods -path '*/kube-system_kube-apiserver-*.log' -exec tail -n 20 {} +",
+      },
+    ],
+    'fail-balancer-stopped': [
+      { on: cluster, message: 'balancerStopped', fix: 'docker restart lab-external-load-balancer' },
+    ],
   },
   inconclusive: [
     'inconclusive-no-machine',

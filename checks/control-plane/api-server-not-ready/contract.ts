@@ -18,6 +18,8 @@ export default defineContract(check, {
           '/readyz: etcd-readiness failed: reason withheld',
           '/livez: etcd failed: reason withheld',
         ],
+        fix: null,
+        look: 'kubectl logs -n kube-system -l component=kube-apiserver --tail=30 --prefix --ignore-errors',
       },
       { on, message: 'checkFails', text: 'its API server reports that etcd-readiness fails (/readyz)' },
     ],

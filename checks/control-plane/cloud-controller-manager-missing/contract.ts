@@ -34,6 +34,8 @@ export default defineContract(check, {
         on,
         message: 'everyWorkerWaits',
         text: 'has no active cloud-controller-manager, so no worker Node accepts Pods (2 Nodes with the taint node.cloudprovider.kubernetes.io/uninitialized): Pod kube-system/lab-cloud-controller-manager-1 is Pending, Ready False',
+        fix: null,
+        look: 'kubectl describe pod/lab-cloud-controller-manager-1 -n kube-system',
       },
     ],
     'fail-its-workload-has-no-pod': [

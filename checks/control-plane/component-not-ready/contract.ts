@@ -22,6 +22,8 @@ export default defineContract(check, {
           'on Node cp-1',
           'log of kube-scheduler: 2026-01-01T11:58:00Z E0101 11:58:00.100000 1 run.go:72] "command failed" err="stat /etc/kubernetes/nope.conf: no such file or directory"',
         ],
+        fix: null,
+        look: 'kubectl logs pod/kube-scheduler-cp-1 -n kube-system -c kube-scheduler --tail=50',
       },
     ],
     'fail-one-of-two': [
@@ -41,6 +43,8 @@ export default defineContract(check, {
         on: 'Pod kube-system/kube-apiserver-cp-1',
         message: 'noneReady',
         text: 'is not Ready, and no other kube-apiserver is Ready: container kube-apiserver is running but not ready',
+        fix: null,
+        look: 'kubectl logs pod/kube-apiserver-cp-1 -n kube-system -c kube-apiserver --tail=50',
       },
     ],
     'fail-failed': [
@@ -51,15 +55,30 @@ export default defineContract(check, {
       },
     ],
     'fail-never-started': [
-      { on, message: 'noneReady', text: 'is not Ready, and no other kube-scheduler is Ready: it is Pending' },
+      {
+        on,
+        message: 'noneReady',
+        text: 'is not Ready, and no other kube-scheduler is Ready: it is Pending',
+        fix: null,
+        look: 'kubectl describe pod/kube-scheduler-cp-1 -n kube-system',
+      },
     ],
     'fail-known-by-its-name': [{ on, message: 'noneReady' }],
-    'fail-proxy-of-a-worker': [{ on: 'Pod kube-system/nginx-proxy-worker-1', message: 'noneReady' }],
+    'fail-proxy-of-a-worker': [
+      {
+        on: 'Pod kube-system/nginx-proxy-worker-1',
+        message: 'noneReady',
+        fix: null,
+        look: 'kubectl logs pod/nginx-proxy-worker-1 -n kube-system -c kube-scheduler --tail=50',
+      },
+    ],
     'fail-restarts-often': [
       {
         on,
         message: 'restarts',
         text: 'container kube-scheduler has restarted 4 times; it last terminated at 2026-01-01T11:01:00Z with exit code 1',
+        fix: null,
+        look: 'kubectl logs pod/kube-scheduler-cp-1 -n kube-system -c kube-scheduler --tail=50 --previous',
       },
     ],
     'fail-restarts-twice-allowed-one': [{ on, message: 'restarts' }],
@@ -69,9 +88,36 @@ export default defineContract(check, {
     ],
     'fail-stuck-beside-a-ready-condition': [{ on, message: 'noneReady' }],
     'fail-other-proxies': [
-      { on: 'Pod kube-system/haproxy-cp-1', message: 'noneReady' },
+      {
+        on: 'Pod kube-system/haproxy-cp-1',
+        message: 'noneReady',
+        fix: null,
+        look: 'kubectl describe pod/haproxy-cp-1 -n kube-system',
+      },
       { on: 'Pod kube-system/kube-vip-cp-1', message: 'noneReady' },
       { on: 'Pod kube-system/keepalived-cp-1', message: 'noneReady' },
+    ],
+    'fail-flag-misspelt': [
+      {
+        on: 'Pod kube-system/kube-scheduler-cp-1',
+        message: 'noneReady',
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/kube-scheduler.yaml /root/ && sed -i 's|--leader-elct|--leader-elect|' /etc/kubernetes/manifests/kube-scheduler.yaml",
+      },
+    ],
+    'fail-flag-unknown': [
+      {
+        on: 'Pod kube-system/kube-scheduler-cp-1',
+        message: 'noneReady',
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/kube-scheduler.yaml /root/ && sed -i '/^ *- --fast$/d' /etc/kubernetes/manifests/kube-scheduler.yaml",
+      },
+    ],
+    'fail-flag-unknown-on-rke2': [
+      {
+        on: 'Pod kube-system/kube-scheduler-cp-1',
+        message: 'noneReady',
+        fix: null,
+        look: 'kubectl logs pod/kube-scheduler-cp-1 -n kube-system -c kube-scheduler --tail=50',
+      },
     ],
   },
   notApplicable: [

@@ -22,6 +22,8 @@ export default defineContract(check, {
           'Pod kube-system/kube-controller-manager-cp-1 is Running, Ready False',
           'Deployment shop/web is not reconciled',
         ],
+        fix: null,
+        look: 'kubectl logs -n kube-system -l component=kube-controller-manager --tail=30 --prefix --ignore-errors',
       },
     ],
     'fail-lease-alone': [{ on, message: 'stale' }],

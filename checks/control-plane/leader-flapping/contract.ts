@@ -23,9 +23,18 @@ export default defineContract(check, {
           'now held by cp-1_6f1c since 2026-01-01T11:50:00.000000Z, transitions 57; at 2026-01-01T11:20:04Z held by cp-2_91aa since 2025-12-24T09:00:00.000000Z, transitions 50',
           '2026-01-01T11:50:00Z cp-1_6f1c became leader',
         ],
+        fix: null,
+        look: 'kubectl logs -n kube-system -l component=kube-scheduler --tail=30 --prefix --ignore-errors --previous',
       },
     ],
-    'fail-lock-of-controller-manager': [{ on: 'Lease kube-system/kube-controller-manager', message: 'flapping' }],
+    'fail-lock-of-controller-manager': [
+      {
+        on: 'Lease kube-system/kube-controller-manager',
+        message: 'flapping',
+        fix: null,
+        look: 'kubectl logs -n kube-system -l component=kube-controller-manager --tail=30 --prefix --ignore-errors --previous',
+      },
+    ],
     'fail-one-more-than-allowed': [{ on, message: 'flapping' }],
     'fail-on-average': [
       {

@@ -11,14 +11,24 @@ export default defineContract(check, {
         on,
         message: 'notEmpty',
         text: 'is stuck in Terminating since 2026-01-01T11:40:00Z, and still has objects: Some resources are remaining: configmaps. has 1 resource instances, widgets.example.com has 2 resource instances; Some content in the namespace has finalizers remaining: example.com/hold in 3 resource instances',
+        fix: 'kubectl get configmaps,widgets.example.com -n old -o json | kubectl patch -f - --type=merge -p \'{"metadata":{"finalizers":null}}\'',
       },
     ],
-    'fail-pods-remain': [{ on, message: 'notEmpty' }],
+    'fail-pods-remain': [
+      {
+        on,
+        message: 'notEmpty',
+        fix: null,
+        look: 'kubectl get pods -n old -o custom-columns=KIND:.kind,NAME:.metadata.name,FINALIZERS:.metadata.finalizers',
+      },
+    ],
     'fail-api-unavailable': [
       {
         on,
         message: 'notEmptied',
         text: 'is stuck in Terminating since 2026-01-01T11:40:00Z, and its objects cannot be deleted: Discovery failed for some groups, 1 failing: unable to retrieve the complete list of server APIs: metrics.k8s.io/v1beta1: stale GroupVersion discovery: metrics.k8s.io/v1beta1',
+        fix: null,
+        look: 'kubectl get apiservices',
       },
     ],
     'fail-held-itself': [
@@ -26,6 +36,7 @@ export default defineContract(check, {
         on,
         message: 'notFinalized',
         text: 'is stuck in Terminating since 2026-01-01T11:40:00Z, blocked by controller.cattle.io/namespace-auth',
+        fix: null,
       },
     ],
     'fail-not-seen': [
@@ -33,6 +44,8 @@ export default defineContract(check, {
         on,
         message: 'notSeen',
         text: 'is stuck in Terminating since 2026-01-01T11:49:50Z, and the namespace controller has not processed it',
+        fix: null,
+        look: 'kubectl logs -n kube-system -l component=kube-controller-manager --tail=30 --prefix --ignore-errors',
       },
     ],
   },

@@ -19,6 +19,7 @@ export default defineContract(check, {
         on,
         message: 'differs',
         text: 'sets --client-ca-file to /etc/kubernetes/old/ca.crt, but all 2 peers set /etc/kubernetes/pki/ca.crt',
+        fix: null,
       },
     ],
     'fail-other-port': [
@@ -26,10 +27,16 @@ export default defineContract(check, {
         on: 'Pod kube-system/etcd-cp-3',
         message: 'differs',
         text: 'sets --listen-client-urls to https://127.0.0.1:4001,https://OWN-ADDRESS:4001, but all 2 peers set https://127.0.0.1:2379,https://OWN-ADDRESS:2379',
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/etcd.yaml /root/ && sed -i 's|--listen-client-urls=https://127\\.0\\.0\\.1:4001,https://10\\.0\\.0\\.3:4001|--listen-client-urls=https://127.0.0.1:2379,https://10.0.0.3:2379|' /etc/kubernetes/manifests/etcd.yaml",
       },
     ],
     'fail-other-address': [
-      { on, message: 'differs', text: 'sets --advertise-address to 10.0.0.9, but all 2 peers set OWN-ADDRESS' },
+      {
+        on,
+        message: 'differs',
+        text: 'sets --advertise-address to 10.0.0.9, but all 2 peers set OWN-ADDRESS',
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/kube-apiserver.yaml /root/ && sed -i 's|--advertise-address=10\\.0\\.0\\.9|--advertise-address=10.0.0.3|' /etc/kubernetes/manifests/kube-apiserver.yaml",
+      },
     ],
     'fail-flag-missing': [
       { on, message: 'missing', text: 'does not set --client-ca-file, but all 2 peers set /etc/kubernetes/pki/ca.crt' },
@@ -43,7 +50,11 @@ export default defineContract(check, {
     ],
     'fail-many-flags-added': Array.from({ length: 11 }, () => ({ on, message: 'added' })),
     'fail-controller-manager': [
-      { on: 'Pod kube-system/kube-controller-manager-cp-3', message: 'differs' },
+      {
+        on: 'Pod kube-system/kube-controller-manager-cp-3',
+        message: 'differs',
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/kube-controller-manager.yaml /root/ && sed -i 's|--cluster-cidr=10\\.245\\.0\\.0/16|--cluster-cidr=10.244.0.0/16|' /etc/kubernetes/manifests/kube-controller-manager.yaml",
+      },
       { on: 'Pod kube-system/kube-controller-manager-cp-3', message: 'differs' },
     ],
   },

@@ -25,14 +25,19 @@ export default defineContract(check, {
         ...gone,
         text: 'sets flag --pod-eviction-timeout, which kube-controller-manager v1.34 no longer supports',
         evidence: ['kubeadm-config names flag --pod-eviction-timeout too: an upgrade would restore it'],
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/kube-controller-manager.yaml /root/ && sed -i '/^ *- .\\?--pod-eviction-timeout=/d' /etc/kubernetes/manifests/kube-controller-manager.yaml",
       },
     ],
-    'fail-flag-alone': [{ on: manager, ...gone }],
+    'fail-flag-alone': [{ on: manager, ...gone, fix: null }],
     'fail-underscores-in-a-script': [
       { on: server, ...gone, text: 'sets flag --insecure-port, which kube-apiserver v1.34 no longer supports' },
     ],
     'fail-log-flags': [
-      { on: 'Pod kube-system/kube-scheduler-cp-1', ...gone },
+      {
+        on: 'Pod kube-system/kube-scheduler-cp-1',
+        ...gone,
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/kube-scheduler.yaml /root/ && sed -i '/^ *- .\\?--log-dir=/d; /^ *- .\\?--logtostderr=/d' /etc/kubernetes/manifests/kube-scheduler.yaml",
+      },
       { on: 'Pod kube-system/kube-scheduler-cp-1', ...gone },
     ],
     'fail-feature-gate': [
@@ -40,15 +45,23 @@ export default defineContract(check, {
         on: server,
         ...gone,
         text: 'sets feature gate EphemeralContainers, which kube-apiserver v1.34 no longer supports',
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/kube-apiserver.yaml /root/ && sed -i 's|--feature-gates=RotateKubeletServerCertificate=true,EphemeralContainers=true|--feature-gates=RotateKubeletServerCertificate=true|' /etc/kubernetes/manifests/kube-apiserver.yaml",
       },
     ],
-    'fail-feature-gate-gone-since-1-29': [{ on: server, ...gone }],
+    'fail-feature-gate-gone-since-1-29': [
+      {
+        on: server,
+        ...gone,
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/kube-apiserver.yaml /root/ && sed -i 's|--feature-gates=RotateKubeletServerCertificate=true,SeccompDefault=true|--feature-gates=RotateKubeletServerCertificate=true|' /etc/kubernetes/manifests/kube-apiserver.yaml",
+      },
+    ],
     'fail-gate-in-second-flag': [{ on: server, ...gone }],
     'fail-admission-plugin': [
       {
         on: server,
         ...gone,
         text: 'sets admission plugin PodSecurityPolicy, which kube-apiserver v1.34 no longer supports',
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/kube-apiserver.yaml /root/ && sed -i 's|--enable-admission-plugins=NodeRestriction,PodSecurityPolicy|--enable-admission-plugins=NodeRestriction|' /etc/kubernetes/manifests/kube-apiserver.yaml",
       },
     ],
     'fail-plugin-disabled': [{ on: server, ...gone }],
@@ -60,11 +73,30 @@ export default defineContract(check, {
       },
     ],
     'fail-target-and-no-tag': [{ on: manager, message: 'willBeGone' }],
-    'fail-own-row': [{ on: server, ...gone }],
+    'fail-own-row': [
+      {
+        on: server,
+        ...gone,
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/kube-apiserver.yaml /root/ && sed -i '/^ *- .\\?--goaway-chance=/d' /etc/kubernetes/manifests/kube-apiserver.yaml",
+      },
+    ],
     'fail-without-label': [{ on: manager, ...gone }],
     'fail-beside-a-sidecar': [{ on: manager, ...gone }],
     'fail-removed-flag': [{ on: 'Pod kube-system/kube-controller-manager-kind-control-plane', message: 'gone' }],
-    'fail-admission-control': [{ on: server, ...gone }],
+    'fail-admission-control': [
+      {
+        on: server,
+        ...gone,
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/kube-apiserver.yaml /root/ && sed -i 's|--admission-control=NodeRestriction,SecurityContextDeny|--admission-control=NodeRestriction|' /etc/kubernetes/manifests/kube-apiserver.yaml",
+      },
+    ],
+    'fail-flag-renamed': [
+      {
+        on: 'Pod kube-system/kube-apiserver-cp-1',
+        message: 'gone',
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/kube-apiserver.yaml /root/ && sed -i '/^ *- .\\?--service-account-api-audiences=/d; s|^\\( *\\)- kube-apiserver$|&\\n\\1- --api-audiences=api,vault|' /etc/kubernetes/manifests/kube-apiserver.yaml",
+      },
+    ],
   },
   notApplicable: ['na-etcd', 'na-cloud-controller-manager', 'na-no-static-pod'],
   inconclusive: ['inconclusive-no-version', 'inconclusive-no-command-line'],

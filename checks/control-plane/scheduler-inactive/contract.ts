@@ -23,6 +23,8 @@ export default defineContract(check, {
           'Pod kube-system/kube-scheduler-cp-1 is Running, Ready False',
           '0 Pods without a Node',
         ],
+        fix: null,
+        look: 'kubectl logs -n kube-system -l component=kube-scheduler --tail=30 --prefix --ignore-errors',
       },
     ],
     'fail-lease-alone': [{ on: lease, message: 'stale' }],

@@ -14,6 +14,8 @@ export default defineContract(check, {
         message: 'unusable',
         text: 'its API server cannot use etcd: /readyz reports that etcd, etcd-readiness failed',
         evidence: ['Pod kube-system/etcd-cp-1 is Running, Ready False'],
+        fix: null,
+        look: 'kubectl logs -n kube-system -l component=etcd --tail=30 --prefix --ignore-errors',
       },
     ],
     'fail-only-readiness': [

@@ -22,6 +22,8 @@ export default defineContract(check, {
           '/var/lib/etcd is /var/lib/etcd of the Node (DirectoryOrCreate)',
           '/etc/kubernetes/pki/etcd is /etc/kubernetes/pki/etcd of the Node (DirectoryOrCreate)',
         ],
+        fix: null,
+        look: 'kubectl describe pod/etcd-cp-1 -n kube-system',
       },
     ],
     'fail-only-the-mount-changed': [{ on, message: 'elsewhere' }],
@@ -33,6 +35,13 @@ export default defineContract(check, {
     'fail-begins-alike': [{ on, message: 'elsewhere' }],
     'fail-etcd-data-dir-moved': [{ on: 'Pod kube-system/etcd-kind-control-plane3', message: 'elsewhere' }],
     'fail-only-args': [{ on, message: 'unset' }],
+    'fail-member-is-down': [
+      {
+        on: 'Pod kube-system/etcd-cp-1',
+        message: 'elsewhere',
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/etcd.yaml /root/ && sed -i 's|--data-dir=/var/lib/etcd-from-backup|--data-dir=/var/lib/etcd|' /etc/kubernetes/manifests/etcd.yaml",
+      },
+    ],
   },
   notApplicable: [
     'na-no-static-pod',

@@ -24,9 +24,10 @@ export default defineContract(check, {
           '--listen-client-urls=https://127.0.0.1:2379,https://10.0.0.1:2379',
           '--listen-peer-urls=https://10.0.0.1:2380',
         ],
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/etcd.yaml /root/ && sed -i 's|--advertise-client-urls=https:10\\.0\\.0\\.1:2379,https://192\\.0\\.2\\.1:2379|--advertise-client-urls=https://10.0.0.1:2379,https://192.0.2.1:2379|' /etc/kubernetes/manifests/etcd.yaml",
       },
     ],
-    'fail-port-missing': [{ on, message: 'malformed' }],
+    'fail-port-missing': [{ on, message: 'malformed', fix: null }],
     'fail-listens-at-name': [
       {
         on,

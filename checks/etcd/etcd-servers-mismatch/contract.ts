@@ -17,12 +17,23 @@ export default defineContract(check, {
           '--etcd-servers=https://127.0.0.1:2397',
           'etcd-cp-1 listens on https://127.0.0.1:2379,https://10.0.0.1:2379',
         ],
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/kube-apiserver.yaml /root/ && sed -i 's|--etcd-servers=https://127\\.0\\.0\\.1:2397|--etcd-servers=https://127.0.0.1:2379|' /etc/kubernetes/manifests/kube-apiserver.yaml",
       },
     ],
-    'fail-no-local-member': [{ on, message: 'noMember' }],
-    'fail-scheme': [{ on, message: 'noMember' }],
+    'fail-no-local-member': [{ on, message: 'noMember', fix: null }],
+    'fail-scheme': [
+      {
+        on,
+        message: 'noMember',
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/kube-apiserver.yaml /root/ && sed -i 's|--etcd-servers=http://127\\.0\\.0\\.1:2379|--etcd-servers=https://127.0.0.1:2379|' /etc/kubernetes/manifests/kube-apiserver.yaml",
+      },
+    ],
     'fail-external': [
-      { on, message: 'noMember' },
+      {
+        on,
+        message: 'noMember',
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/kube-apiserver.yaml /root/ && sed -i 's|--etcd-servers=https://10\\.0\\.1\\.1:2379,https://10\\.0\\.1\\.2:2379,https://10\\.0\\.1\\.4:2379|--etcd-servers=https://10.0.1.1:2379,https://10.0.1.2:2379,https://10.0.1.3:2379|' /etc/kubernetes/manifests/kube-apiserver.yaml",
+      },
       {
         on,
         message: 'notUsed',

@@ -4,7 +4,14 @@ import check from './check.ts';
 export default defineContract(check, {
   pass: ['pass-steady', 'pass-long-ago', 'pass-three', 'pass-outside-of-sample'],
   fail: {
-    'fail-etcd-manager': [{ on: 'Cluster cluster', message: 'frequent' }],
+    'fail-etcd-manager': [
+      {
+        on: 'Cluster cluster',
+        message: 'frequent',
+        fix: null,
+        look: 'kubectl logs -n kube-system -l component=etcd --tail=30 --prefix --ignore-errors',
+      },
+    ],
     'fail-five': [
       { on: 'Cluster cluster', message: 'frequent', text: 'has had 5 etcd leader changes since 2026-01-01T11:50:00Z' },
     ],

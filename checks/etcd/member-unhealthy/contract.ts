@@ -21,6 +21,8 @@ export default defineContract(check, {
           'on Node cp-1, at https://10.0.0.1:2379',
           'log of etcd: 2026-01-01T11:58:00Z {"level":"fatal","ts":"2026-01-01T11:58:00.1Z","caller":"etcdmain/etcd.go:204","msg":"discovery failed","error":"member cp-1 has already been bootstrapped"}',
         ],
+        fix: null,
+        look: 'kubectl logs pod/etcd-cp-1 -n kube-system -c etcd --tail=50',
       },
     ],
     'fail-two-of-three': [
@@ -32,7 +34,12 @@ export default defineContract(check, {
       { on: 'Pod kube-system/etcd-cp-2', message: 'noQuorum' },
     ],
     'fail-one-of-two-clusters': [
-      { on: 'Pod kube-system/etcd-manager-main-cp-1', message: 'noQuorum' },
+      {
+        on: 'Pod kube-system/etcd-manager-main-cp-1',
+        message: 'noQuorum',
+        fix: null,
+        look: 'kubectl logs pod/etcd-manager-main-cp-1 -n kube-system -c etcd --tail=50',
+      },
       { on: 'Pod kube-system/etcd-manager-main-cp-2', message: 'noQuorum' },
     ],
     'fail-one-of-two': [{ on, message: 'noQuorum' }],
@@ -53,6 +60,8 @@ export default defineContract(check, {
         on,
         message: 'restarts',
         text: 'container etcd has restarted 4 times; it last terminated at 2026-01-01T11:01:00Z with exit code 2',
+        fix: null,
+        look: 'kubectl logs pod/etcd-cp-1 -n kube-system -c etcd --tail=50 --previous',
       },
     ],
     'fail-one-restart-allowed': [{ on, message: 'restarts' }],

@@ -10,6 +10,8 @@ export default defineContract(check, {
         message: 'noLeader',
         text: 'its etcd has no quorum: etcd runs on Node cp-1, but cannot elect a leader',
         evidence: ['cp-1: prober detected unhealthy status: connection refused'],
+        fix: null,
+        look: "find /var/log/pods -path '*/kube-system_etcd-*.log' -exec tail -n 20 {} +",
       },
     ],
   },

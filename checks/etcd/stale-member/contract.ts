@@ -11,6 +11,7 @@ export default defineContract(check, {
         on,
         message: 'stale',
         text: 'has etcd member cp-2 at 10.0.0.2 without a Node; the member still counts for the quorum',
+        fix: "kubectl exec -n kube-system etcd-cp-1 -c etcd -- etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/pki/ca.crt --cert=/pki/server.crt --key=/pki/server.key member remove $( kubectl exec -n kube-system etcd-cp-1 -c etcd -- etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/pki/ca.crt --cert=/pki/server.crt --key=/pki/server.key member list | grep -F ', https://10.0.0.2:2380,' | cut -d, -f1 )",
       },
     ],
     'fail-never-started': [

@@ -13,18 +13,30 @@ export default defineContract(check, {
     'pass-auto-tls',
   ],
   fail: {
-    'fail-auto-tls-off': [{ on: 'Pod kube-system/etcd-cp-1', message: 'incomplete' }],
+    'fail-auto-tls-off': [{ on: 'Pod kube-system/etcd-cp-1', message: 'incomplete', fix: null }],
     'fail-no-tls': [{ on, message: 'plain', text: 'serves clients without TLS at http://0.0.0.0:2379' }],
     'fail-no-authority': [
       {
         on,
         message: 'anyone',
         text: 'serves clients at https://10.0.0.1:2379 without verifying client certificates: --trusted-ca-file is not set',
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/etcd.yaml /root/ && sed -i 's|^\\( *\\)- etcd$|&\\n\\1- --trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt|; s|^\\( *\\)- etcd$|&\\n\\1- --client-cert-auth=true|' /etc/kubernetes/manifests/etcd.yaml",
       },
     ],
-    'fail-no-authority-for-members': [{ on, message: 'anyone' }],
+    'fail-no-authority-for-members': [
+      {
+        on,
+        message: 'anyone',
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/etcd.yaml /root/ && sed -i 's|^\\( *\\)- etcd$|&\\n\\1- --peer-trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt|; s|--peer-client-cert-auth=true|--peer-client-cert-auth=true|' /etc/kubernetes/manifests/etcd.yaml",
+      },
+    ],
     'fail-no-key': [
-      { on, message: 'incomplete', text: 'cannot serve peers at https://10.0.0.1:2380: --peer-key-file is not set' },
+      {
+        on,
+        message: 'incomplete',
+        text: 'cannot serve peers at https://10.0.0.1:2380: --peer-key-file is not set',
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/etcd.yaml /root/ && sed -i 's|^\\( *\\)- etcd$|&\\n\\1- --peer-key-file=/etc/kubernetes/pki/etcd/peer.key|' /etc/kubernetes/manifests/etcd.yaml",
+      },
     ],
     'fail-api-server-without-certificate': [
       {
@@ -36,6 +48,13 @@ export default defineContract(check, {
     'fail-half-of-a-pair': [
       { on, message: 'incomplete' },
       { on: 'Pod kube-system/kube-apiserver-cp-1', message: 'noCertificate' },
+    ],
+    'fail-api-server-of-kubeadm-without-certificate': [
+      {
+        on: 'Pod kube-system/kube-apiserver-cp-1',
+        message: 'noCertificate',
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/kube-apiserver.yaml /root/ && sed -i 's|^\\( *\\)- kube-apiserver$|&\\n\\1- --etcd-certfile=/etc/kubernetes/pki/apiserver-etcd-client.crt|; s|^\\( *\\)- kube-apiserver$|&\\n\\1- --etcd-keyfile=/etc/kubernetes/pki/apiserver-etcd-client.key|' /etc/kubernetes/manifests/kube-apiserver.yaml",
+      },
     ],
   },
   notApplicable: ['na-configuration-file', 'na-scheduler'],

@@ -11,6 +11,7 @@ export default defineContract(check, {
         on,
         message: 'different',
         text: 'has a kubelet with cgroup driver cgroupfs, but its container runtime uses systemd',
+        fix: "cp --backup=numbered /var/lib/kubelet/config.yaml /root/ && sed -i '/^cgroupDriver:/d; /^kind:/a cgroupDriver: systemd' /var/lib/kubelet/config.yaml && systemctl restart kubelet",
       },
     ],
     'fail-stopped': [
@@ -18,6 +19,7 @@ export default defineContract(check, {
         on,
         message: 'stopped',
         text: 'is NotReady: its kubelet uses cgroup driver systemd, but its container runtime uses cgroupfs',
+        fix: "grep SystemdCgroup /etc/containerd/config.toml && cp --backup=numbered /etc/containerd/config.toml /root/ && sed -i 's|SystemdCgroup = false|SystemdCgroup = true|' /etc/containerd/config.toml && systemctl restart containerd",
       },
     ],
   },

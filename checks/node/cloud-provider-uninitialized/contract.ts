@@ -11,6 +11,8 @@ export default defineContract(check, {
         on,
         message: 'uninitialized',
         text: 'is unschedulable until a cloud controller manager removes its uninitialized taint',
+        fix: null,
+        look: 'kubectl describe node/worker-1',
       },
     ],
     'fail-every-worker': [

@@ -12,6 +12,7 @@ export default defineContract(check, {
         message: 'down',
         text: 'is NotReady, because its container runtime does not respond: container runtime is down',
         evidence: ['runtime containerd://2.1.3'],
+        fix: 'systemctl restart containerd',
       },
     ],
     'fail-down-for-minutes': [{ on, message: 'down' }],
@@ -20,6 +21,8 @@ export default defineContract(check, {
         on,
         message: 'slow',
         text: 'is NotReady, because its container runtime takes minutes to list containers: PLEG is not healthy: pleg was last seen active 5m10.2s ago; threshold is 3m0s',
+        fix: null,
+        look: 'journalctl -u containerd -n 100 --no-pager',
       },
     ],
     'fail-no-runtime-status': [

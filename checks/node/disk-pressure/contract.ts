@@ -19,6 +19,8 @@ export default defineContract(check, {
           '2026-01-01T11:32:00Z ImageGCFailed: failed to get imageFs info',
           '2026-01-01T11:33:00Z ContainerGCFailed: context deadline exceeded',
         ],
+        fix: null,
+        look: 'du -xh -d 3 /var/lib /var/log | sort -h | tail -n 20',
       },
     ],
     'fail-just-now': [{ on, message: 'pressed' }],

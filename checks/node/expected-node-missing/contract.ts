@@ -6,7 +6,15 @@ const on = 'Cluster cluster';
 export default defineContract(check, {
   pass: ['pass-all-there', 'pass-enough'],
   fail: {
-    'fail-name-missing': [{ on: 'Node worker-2', message: 'missing', text: 'is expected, but does not exist' }],
+    'fail-name-missing': [
+      {
+        on: 'Node worker-2',
+        message: 'missing',
+        text: 'is expected, but does not exist',
+        fix: null,
+        look: 'kubectl get nodes --show-labels',
+      },
+    ],
     'fail-too-few': [{ on, message: 'tooFewInAll', text: 'has 1 Ready Node, but expects 2' }],
     'fail-pool-too-small': [{ on, message: 'tooFew', text: 'has 1 Ready Node with the label pool=web, but expects 2' }],
     'fail-too-few-with-label': [{ on, message: 'tooFew' }],

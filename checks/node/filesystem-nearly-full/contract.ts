@@ -7,10 +7,22 @@ export default defineContract(check, {
   pass: ['pass-enough', 'pass-no-inodes'],
   fail: {
     'fail-bytes': [
-      { on, message: 'bytes', text: 'is low on disk space: the filesystem of the kubelet has 14.5Gi of 100Gi free' },
+      {
+        on,
+        message: 'bytes',
+        text: 'is low on disk space: the filesystem of the kubelet has 14.5Gi of 100Gi free',
+        fix: null,
+        look: 'du -xh -d 3 /var/lib /var/log | sort -h | tail -n 20',
+      },
     ],
     'fail-inodes': [
-      { on, message: 'inodes', text: 'is low on inodes: the filesystem of the kubelet has 99999 of 1000000 free' },
+      {
+        on,
+        message: 'inodes',
+        text: 'is low on inodes: the filesystem of the kubelet has 99999 of 1000000 free',
+        fix: null,
+        look: 'du -xh --inodes -d 3 /var/lib /var/log | sort -h | tail -n 20',
+      },
     ],
     'fail-images': [{ on, message: 'bytes' }],
     'fail-containers': [

@@ -11,7 +11,13 @@ export default defineContract(check, {
   ],
   fail: {
     'fail-nat-network': [
-      { on: 'Node worker-1', message: 'shared', text: 'has the same InternalIP 10.0.2.15 as worker-2' },
+      {
+        on: 'Node worker-1',
+        message: 'shared',
+        text: 'has the same InternalIP 10.0.2.15 as worker-2',
+        fix: null,
+        look: 'ip -brief address',
+      },
       { on: 'Node worker-2', message: 'shared' },
     ],
     'fail-provided-address-of-other': [

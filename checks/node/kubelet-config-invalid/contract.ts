@@ -11,6 +11,8 @@ export default defineContract(check, {
         on,
         message: 'refused',
         text: 'has a kubelet that cannot start with its configuration: E0101 run.go:72] "command failed" err="failed to load kubelet config file, path: /var/lib/kubelet/config.yaml, error: yaml: line 3"',
+        fix: null,
+        look: 'journalctl -u kubelet -n 100 --no-pager',
       },
     ],
     'fail-ignored': [
@@ -25,6 +27,7 @@ export default defineContract(check, {
         on,
         message: 'removedFlag',
         text: 'starts its kubelet with the flag --network-plugin, which was removed in v1.24',
+        fix: null,
       },
     ],
     'fail-flags-just-removed': [
@@ -45,6 +48,29 @@ export default defineContract(check, {
       { on: 'Node worker-2', message: 'refused' },
       { on: 'Node worker-3', message: 'refused' },
       { on: 'Node worker-4', message: 'refused' },
+    ],
+    'fail-flag-misspelt': [
+      {
+        on: 'Node cp-1',
+        message: 'refused',
+        fix: "cp --backup=numbered /var/lib/kubelet/kubeadm-flags.env /root/ && sed -i 's|--node-lables=pool=web|--node-labels=pool=web|' /var/lib/kubelet/kubeadm-flags.env && systemctl restart kubelet",
+      },
+    ],
+    'fail-flag-unknown': [
+      {
+        on: 'Node cp-1',
+        message: 'refused',
+        fix: "cp --backup=numbered /etc/sysconfig/kubelet /root/ && sed -i 's|--speed high||' /etc/sysconfig/kubelet && systemctl restart kubelet",
+      },
+    ],
+    'fail-removed-flags-in-two-files': [
+      {
+        on: 'Node cp-1',
+        message: 'refused',
+        fix: "cp --backup=numbered /var/lib/kubelet/kubeadm-flags.env /root/ && sed -i 's|--container-runtime=remote||' /var/lib/kubelet/kubeadm-flags.env && cp --backup=numbered /etc/default/kubelet /root/ && sed -i 's|--network-plugin=cni||' /etc/default/kubelet && systemctl restart kubelet",
+      },
+      { on: 'Node cp-1', message: 'removedFlag' },
+      { on: 'Node cp-1', message: 'removedFlag' },
     ],
   },
   notApplicable: ['na-no-machine', 'na-embedded-kubelet'],

@@ -11,6 +11,7 @@ export default defineContract(check, {
         on,
         message: 'configChanged',
         text: 'has a kubelet that was not restarted after its configuration changed at 2026-01-01T10:00:01.000Z',
+        fix: 'systemctl daemon-reload && systemctl restart kubelet',
       },
     ],
     'fail-version': [{ on, message: 'versionChanged', text: 'runs kubelet v1.34.3, although v1.34.4 is installed' }],

@@ -13,6 +13,8 @@ export default defineContract(check, {
         on,
         message: 'noAnswer',
         text: 'has a kubelet that does not respond to the API server: error trying to reach service: dial tcp 172.18.0.3:10250: connect: connection refused',
+        fix: null,
+        look: 'journalctl -u kubelet -n 100 --no-pager',
       },
     ],
     'fail-check-failed': [

@@ -9,10 +9,17 @@ export default defineContract(check, {
         on: 'Node worker-1',
         message: 'stale',
         text: 'is Ready, but its Lease was last renewed at 2026-01-01T11:58:59.000000Z',
+        fix: 'systemctl restart kubelet',
       },
     ],
     'fail-node-alone': [
-      { on: 'Node worker-1', message: 'missing', text: 'is Ready, but has no Lease in kube-node-lease' },
+      {
+        on: 'Node worker-1',
+        message: 'missing',
+        text: 'is Ready, but has no Lease in kube-node-lease',
+        fix: null,
+        look: 'journalctl -u kubelet -n 100 --no-pager',
+      },
     ],
     'fail-lease-in-other-namespace': [{ on: 'Node worker-1', message: 'missing' }],
     'fail-no-renew-time': [

@@ -17,6 +17,8 @@ export default defineContract(check, {
           '2026-01-01T11:30:00Z EvictionThresholdMet: Attempting to reclaim memory',
           '2026-01-01T11:31:00Z SystemOOM: System OOM encountered, victim process: java, pid: 4711',
         ],
+        fix: null,
+        look: 'ps -eo rss,pid,comm --sort=-rss | head',
       },
     ],
     'fail-just-now': [{ on, message: 'pressed' }],

@@ -10,6 +10,8 @@ export default defineContract(check, {
         message: 'notReady',
         text: 'is NotReady: the container runtime is down',
         evidence: ['KubeletNotReady: container runtime is down', 'kubelet (unknown), runtime (unknown)'],
+        fix: null,
+        look: 'journalctl -u kubelet -n 100 --no-pager',
       },
     ],
     'fail-several-causes': [

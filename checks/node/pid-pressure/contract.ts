@@ -16,6 +16,8 @@ export default defineContract(check, {
           '1 Pod evicted from this Node, such as shop/web-1',
           '2026-01-01T11:30:00Z EvictionThresholdMet: Attempting to reclaim pids',
         ],
+        fix: null,
+        look: 'ps -eLo comm= | sort | uniq -c | sort -rn | head',
       },
     ],
     'fail-just-now': [{ on, message: 'pressed' }],

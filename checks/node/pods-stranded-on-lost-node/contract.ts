@@ -12,6 +12,7 @@ export default defineContract(check, {
         on: stateful,
         message: 'holdsName',
         text: 'is stuck in Terminating on NotReady Node worker-1, so its StatefulSet cannot replace it',
+        fix: 'kubectl taint node worker-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute',
       },
     ],
     'fail-not-evicted': [
@@ -19,6 +20,7 @@ export default defineContract(check, {
         on: stateless,
         message: 'notEvicted',
         text: 'is not evicted from NotReady Node worker-1, so it is not replaced',
+        fix: 'kubectl delete pods -n shop db-0 --wait=false',
       },
     ],
     'fail-volume': [
@@ -30,6 +32,13 @@ export default defineContract(check, {
     ],
     'fail-no-toleration': [{ on: stateful, message: 'notEvicted' }],
     'fail-not-ready-toleration-expired': [{ on: 'ReplicaSet shop/db', message: 'notEvicted' }],
+    'fail-not-evicted-with-labels': [
+      {
+        on: 'ReplicaSet shop/db',
+        message: 'notEvicted',
+        fix: 'kubectl delete pods -n shop -l app=db,pod-template-hash=5d4f --field-selector spec.nodeName=worker-1 --wait=false',
+      },
+    ],
   },
   notApplicable: [
     'na-no-owner',

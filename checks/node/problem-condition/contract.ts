@@ -13,6 +13,8 @@ export default defineContract(check, {
         message: 'severe',
         text: 'has the problem condition ReadonlyFilesystem: FilesystemIsReadOnly: Remounting filesystem read-only',
         evidence: ['2026-01-01T11:29:00Z IOError: Buffer I/O error on dev sda1'],
+        fix: null,
+        look: 'kubectl describe node/worker-1',
       },
     ],
     'fail-kube-proxy-unhealthy': [{ on, message: 'severe' }],

@@ -12,7 +12,13 @@ export default defineContract(check, {
     'pass-accepted-by-drop-in',
   ],
   fail: {
-    'fail-refused-by-flag': [{ on, message: 'refused' }],
+    'fail-refused-by-flag': [
+      {
+        on,
+        message: 'refused',
+        fix: "swapoff -a && cp --backup=numbered /etc/fstab /root/ && sed -i '/^[^#].*\\sswap\\s/s/^/#/' /etc/fstab && systemctl restart kubelet",
+      },
+    ],
     'fail-refused': [
       {
         on,

@@ -7,7 +7,13 @@ export default defineContract(check, {
   pass: ['pass-no-event', 'pass-container-limit', 'pass-before-the-window', 'pass-other-node', 'pass-old-kernel'],
   fail: {
     'fail-kubelet-reports': [
-      { on, message: 'killed', text: 'ran out of memory (SystemOOM), and the OOM killer killed java' },
+      {
+        on,
+        message: 'killed',
+        text: 'ran out of memory (SystemOOM), and the OOM killer killed java',
+        fix: null,
+        look: 'kubectl describe node/worker-1',
+      },
     ],
     'fail-detector-reports': [
       { on, message: 'killed', text: 'ran out of memory (SystemOOM), and the OOM killer killed java' },

@@ -10,6 +10,8 @@ export default defineContract(check, {
         message: 'rebooted',
         text: 'has rebooted without being cordoned',
         evidence: ['2026-01-01T06:00:01Z Rebooted: Node worker-1 Rebooted'],
+        fix: null,
+        look: 'journalctl -b -1 -n 100 --no-pager || journalctl --list-boots --no-pager',
       },
     ],
   },

@@ -22,6 +22,8 @@ export default defineContract(check, {
         on,
         message: 'zoneLost',
         text: '2 of the 3 Nodes of zone eu-1a became NotReady and unreachable at about the same time: a-1, a-2',
+        fix: null,
+        look: 'kubectl get nodes -o wide -L topology.kubernetes.io/zone',
       },
     ],
     'fail-label-of-old': [
