@@ -19,9 +19,37 @@ export default defineContract(check, {
     'fail-several-rules': [{ on, message: 'refused' }],
     'fail-ratio': [{ on, message: 'refused' }],
     'fail-stateful-set': [{ on, message: 'refused' }],
-    'fail-daemon-set': [{ on, message: 'refused' }],
+    'fail-daemon-set': [{ on, message: 'refused', look: 'kubectl describe limitrange/sizes -n shop' }],
     'fail-job': [{ on, message: 'refused' }],
     'fail-request-above-default-limit': [{ on: 'LimitRange shop/limits', message: 'refused' }],
+    'fail-above-maximum': [
+      {
+        on: 'LimitRange shop/sizes',
+        message: 'refused',
+        fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"main","resources":{"limits":{"memory":"64Mi"},"requests":{"memory":"64Mi"}}}]}}}}'`,
+      },
+    ],
+    'fail-maximum-lowered': [
+      {
+        on: 'LimitRange shop/sizes',
+        message: 'refused',
+        fix: `kubectl patch limitrange/sizes -n shop --type=json -p '[{"op":"replace","path":"/spec","value":{"limits":[{"type":"Container","max":{"memory":"1Gi"}}]}}]'`,
+      },
+    ],
+    'fail-ratio-of-template': [
+      {
+        on: 'LimitRange shop/sizes',
+        message: 'refused',
+        fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"main","resources":{"requests":{"cpu":"200m"}}}]}}}}'`,
+      },
+    ],
+    'fail-template-without-limit': [
+      {
+        on: 'LimitRange shop/limits',
+        message: 'refused',
+        fix: `kubectl patch deployment/web -n shop -p '{"spec":{"template":{"spec":{"containers":[{"name":"main","resources":{"limits":{"cpu":"700m"}}}]}}}}'`,
+      },
+    ],
   },
   notApplicable: ['na-being-deleted'],
   inconclusive: ['inconclusive-refused-long-ago', 'inconclusive-events-not-recorded'],

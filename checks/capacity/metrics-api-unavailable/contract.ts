@@ -18,6 +18,7 @@ export default defineContract(check, {
       {
         on,
         message: 'unavailable',
+        look: 'kubectl describe apiservice/v1beta1.metrics.k8s.io',
         text: 'is not available: MissingEndpoints: endpoints for service/metrics-server in "kube-system" have no addresses with port name "https"',
         evidence: ['Pod kube-system/metrics-server-1 is Running, Ready False'],
       },
@@ -28,6 +29,7 @@ export default defineContract(check, {
       {
         on,
         message: 'absent',
+        fix: 'kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/download/<VERSION>/components.yaml',
         text: 'is not registered, and HorizontalPodAutoscaler shop/cart needs resource metrics',
       },
     ],
@@ -39,7 +41,9 @@ export default defineContract(check, {
     ],
     'fail-node-without-sample': [{ on, message: 'incomplete', text: 'has no metrics for 1 Ready Node: worker-2' }],
     'fail-stable-api-without-sample': [{ on: 'APIService v1.metrics.k8s.io', message: 'incomplete' }],
-    'fail-both-apis-without-sample': [{ on, message: 'incomplete' }],
+    'fail-both-apis-without-sample': [
+      { on, message: 'incomplete', look: 'kubectl logs service/metrics-server -n kube-system --tail=20' },
+    ],
     'fail-no-samples': [{ on, message: 'incomplete', text: 'has no metrics for 2 Ready Nodes: worker-1, worker-2' }],
     'fail-stale': [
       { on, message: 'stale', text: 'has stale metrics for 1 Ready Node: worker-2 (2026-01-01T11:56:50Z)' },

@@ -8,7 +8,7 @@ const on = 'Node worker-1';
 export default defineContract(check, {
   pass: ['pass-free'],
   fail: {
-    'fail-busy': [{ on, message: 'busy', text: 'uses 96 % of its 4 CPUs' }],
+    'fail-busy': [{ on, message: 'busy', look: 'kubectl describe node/worker-1', text: 'uses 96 % of its 4 CPUs' }],
   },
   notApplicable: ['na-not-ready', 'na-virtual-node'],
   inconclusive: ['inconclusive-not-reported', 'inconclusive-busy-once'],

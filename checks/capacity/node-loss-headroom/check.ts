@@ -76,11 +76,8 @@ export default defineCheck({
           !worst.nodes.includes(other.metadata.name) &&
           worst.homeless.some(pod => allowsNode(pod, other) && untolerated(pod, other).every(isTaintOfCondition)),
       );
-      report(
-        'noRoom',
-        { homeless, pods, node, names, asked, like },
-        { related: [...mayHelp.map(toRef), ...workloadsOf(worst.homeless)], fields: ['resources.requests'] },
-      );
+      const related = [...mayHelp.map(toRef), ...workloadsOf(worst.homeless)];
+      report('noRoom', { homeless, pods, node, names, asked, like }, { related, fields: ['resources.requests'] });
     }
     const pinned = [...new Set(losses.flatMap(loss => loss.pinned))];
     const data = { pods: plural(pinned.length, 'Pod'), names: nameSome(pinned) };

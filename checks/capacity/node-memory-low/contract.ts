@@ -8,7 +8,9 @@ const on = 'Node worker-1';
 export default defineContract(check, {
   pass: ['pass-enough'],
   fail: {
-    'fail-low': [{ on, message: 'low', text: 'has only 768Mi of 8Gi memory available' }],
+    'fail-low': [
+      { on, message: 'low', look: 'kubectl describe node/worker-1', text: 'has only 768Mi of 8Gi memory available' },
+    ],
   },
   notApplicable: ['na-not-ready', 'na-virtual-node'],
   inconclusive: ['inconclusive-not-reported', 'inconclusive-low-once'],

@@ -15,7 +15,9 @@ export default defineContract(check, {
   ],
   fail: {
     'fail-pod-waits': [{ on, message: 'full', text: 'has 2 of at most 2 Pods, and 1 Pod is Pending (Too many pods)' }],
-    'fail-pod-is-being-deleted': [{ on, message: 'full' }],
+    'fail-pod-is-being-deleted': [
+      { on, message: 'full', look: 'kubectl get pods -A -o wide --field-selector spec.nodeName=worker-1' },
+    ],
     'fail-all-full': [
       { on, message: 'nearlyFull', text: 'has 2 of at most 2 Pods, and no other Node has more room' },
       { on: 'Node worker-2', message: 'nearlyFull' },

@@ -1,5 +1,5 @@
 import type { ResourceQuota } from 'kubefault/resources';
-import { parseQuantity, type Refusal } from 'kubefault/sdk';
+import { parseQuantity, podCounts, podSpecOf, type Refusal, type RefusedWorkload } from 'kubefault/sdk';
 
 /** Does the API server name this quota: `exceeded quota: NAME, requested: ...` or `failed quota: NAME: must specify ...`? */
 export const namesQuota = (message: string, quota: string): boolean =>
@@ -65,3 +65,27 @@ export function usageOf(quota: ResourceQuota): readonly Usage[] | undefined {
   }
   return usage;
 }
+
+/** A rollout lacks one Pod, although all replicas exist. */
+export function missingPods({ workload }: RefusedWorkload): bigint {
+  const { wanted, existing } = podCounts(workload);
+  return BigInt(Math.max(1, wanted - existing));
+}
+
+/** A refusal has the amounts only for the limits that the next Pod exceeds. */
+export function perPod(limit: string, { message, workload }: RefusedWorkload): bigint {
+  const requested = /requested: (\S+)/
+    .exec(message)?.[1]
+    ?.split(',')
+    .find(pair => pair.startsWith(`${limit}=`));
+  if (requested) return amountOf(requested.slice(limit.length + 1));
+  const field = countedField(limit);
+  if (!field) return ['pods', 'count/pods'].includes(limit) ? unit : 0n;
+  const containers = podSpecOf(workload)?.containers ?? [];
+  return containers.reduce((sum, { resources }) => sum + amountOf(resources?.[field[0]]?.[field[1]]), 0n);
+}
+
+/** Amounts are in billionths. */
+export const unit = 1_000_000_000n;
+
+export const amountOf = (text: string | number | undefined): bigint => parseQuantity(String(text)) ?? 0n;

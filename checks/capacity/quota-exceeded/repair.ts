@@ -8,7 +8,6 @@ import {
   formatAmount,
   formatRef,
   input,
-  parseQuantity,
   patch,
   podCounts,
   podSpecOf,
@@ -16,15 +15,12 @@ import {
   type Repair,
   toRef,
 } from 'kubefault/sdk';
-import { countedField, limitsIn } from './facts.ts';
+import { amountOf, countedField, limitsIn, missingPods, perPod, unit } from './facts.ts';
 
-const unit = 1_000_000_000n;
 /** If the Pods need more than this many times the limit, the workload is probably wrong, not the quota. */
 const mostGrowth = 4n;
 /** A controller doubles its pause after each refusal, up to 1000 seconds. */
 const retry = 'After many refusals, a controller can take 17 minutes to try again.';
-
-const amountOf = (text: string | number | undefined): bigint => parseQuantity(String(text)) ?? 0n;
 
 /** Raises each limit that is too low for the missing Pods. */
 export function makeRoom(quota: ResourceQuota, refused: readonly RefusedWorkload[]): Repair {
@@ -42,25 +38,6 @@ export function makeRoom(quota: ResourceQuota, refused: readonly RefusedWorkload
   if (scaledBack) return scaledBack;
   const hard = Object.fromEntries(limits.map(({ limit, raised }) => [limit, raised ?? input('AMOUNT')]));
   return { fix: patch(quota, { spec: { hard } }), warning: `Lets the namespace use more. ${retry}` };
-}
-
-/** A rollout lacks one Pod, although all replicas exist. */
-function missingPods({ workload }: RefusedWorkload): bigint {
-  const { wanted, existing } = podCounts(workload);
-  return BigInt(Math.max(1, wanted - existing));
-}
-
-/** A refusal has the amounts only for the limits that the next Pod exceeds. */
-function perPod(limit: string, { message, workload }: RefusedWorkload): bigint {
-  const requested = /requested: (\S+)/
-    .exec(message)?.[1]
-    ?.split(',')
-    .find(pair => pair.startsWith(`${limit}=`));
-  if (requested) return amountOf(requested.slice(limit.length + 1));
-  const field = countedField(limit);
-  if (!field) return ['pods', 'count/pods'].includes(limit) ? unit : 0n;
-  const containers = podSpecOf(workload)?.containers ?? [];
-  return containers.reduce((sum, { resources }) => sum + amountOf(resources?.[field[0]]?.[field[1]]), 0n);
 }
 
 /** Adds a quarter, which is the default maxSurge of the next rollout. */
@@ -87,25 +64,29 @@ function scaleBack([first, another]: readonly RefusedWorkload[]): Repair | undef
 export function meetDemands(quota: ResourceQuota, refusal: RefusedWorkload): Repair {
   const demanded = limitsIn(quota, refusal);
   const applied = appliedSpecOf(quota)?.hard;
-  if (demanded.length === 0) return { look: describe(quota) };
-  if (applied && demanded.every(limit => !Object.hasOwn(applied, limit))) {
+
+  if (applied && demanded.length > 0 && demanded.every(limit => !Object.hasOwn(applied, limit))) {
     const hard = Object.fromEntries(demanded.map(limit => [limit, null]));
     return {
       fix: patch(quota, { spec: { hard } }),
       warning: `The quota no longer limits ${demanded.join(', ')}. ${retry}`,
     };
   }
-  const withInputs = ({ name, resources }: Container): object => {
+  const lacking = ({ resources }: Container) =>
+    demanded
+      .map(countedField)
+      .flatMap(found => (found && resources?.[found[0]]?.[found[1]] === undefined ? [found] : []));
+  const withInputs = (container: Container): object => {
     const added: Record<string, object> = {};
-    for (const [field, resource] of demanded.map(countedField).filter(found => found !== undefined))
-      if (resources?.[field]?.[resource] === undefined)
-        added[field] = { ...added[field], [resource]: input(`${resource}_${field.slice(0, -1)}`.toUpperCase()) };
-    return { name, resources: added };
+    for (const [field, resource] of lacking(container))
+      added[field] = { ...added[field], [resource]: input(`${resource}_${field.slice(0, -1)}`.toUpperCase()) };
+    return { name: container.name, resources: added };
   };
-  const { containers, initContainers } = podSpecOf(refusal.workload) ?? {};
-  const spec = { containers: containers?.map(withInputs), initContainers: initContainers?.map(withInputs) };
+  const { containers = [], initContainers } = podSpecOf(refusal.workload) ?? {};
   // If the template has all values, the refusal is about an injected container.
-  return /_(?:LIMIT|REQUEST)/.test(JSON.stringify(spec))
-    ? changePods(refusal.workload, spec)
-    : { look: describe(quota) };
+  if ([...containers, ...(initContainers ?? [])].flatMap(lacking).length === 0) return { look: describe(quota) };
+  return changePods(refusal.workload, {
+    containers: containers.map(withInputs),
+    initContainers: initContainers?.map(withInputs),
+  });
 }

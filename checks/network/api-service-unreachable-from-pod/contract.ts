@@ -20,6 +20,7 @@ export default defineContract(check, {
       {
         on,
         message: 'nothingAnswers',
+        look: `iptables-save -c | sed -nE '/DROP|REJECT/p'`,
         text: 'has Pods that reach the API server neither at ClusterIP 10.96.0.1:443 (no answer) nor at 10.0.0.1:6443 (no route)',
       },
     ],

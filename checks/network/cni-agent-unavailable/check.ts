@@ -1,7 +1,6 @@
 import { EventsOf } from 'kubefault/documents';
 import { DaemonSet, Node, Pod, ServiceAccount } from 'kubefault/resources';
 import {
-  command,
   condition,
   daemonSetSuits,
   defineCheck,
@@ -13,7 +12,6 @@ import {
   knownNetworkAgents,
   lastWritten,
   later,
-  podsNotRunning,
   toRef,
 } from 'kubefault/sdk';
 import {
@@ -25,8 +23,7 @@ import {
   traceOfAgent,
   whyNoAgent,
 } from './facts.ts';
-
-const agentFails = { ...podsNotRunning('related'), 'workload/replica-creation-blocked': 'related' } as const;
+import { agentFails, whenLeftOut } from './repair.ts';
 
 export default defineCheck({
   version: 3,
@@ -79,18 +76,10 @@ export default defineCheck({
     const onNode = agents.filter(set => daemonSetSuits(set, node));
     const isCovered = onNode.some(set => !addsToNetwork(set));
     const primary = agents.filter(set => !addsToNetwork(set));
-    if (!isCovered && primary.some(({ metadata }) => options.agents.includes(metadata.name)))
-      return report(
-        'notCovered',
-        { agents: primary.map(nameOf).join(', ') },
-        {
-          since: excludedSince(node, primary),
-          related: primary.map(toRef),
-          notCausedBy: Object.keys(agentFails),
-          fields: ['nodeSelector', 'nodeAffinity', 'tolerations'],
-          repair: () => ({ look: command`kubectl get daemonsets -A` }),
-        },
-      );
+    if (!isCovered && primary.some(({ metadata }) => options.agents.includes(metadata.name))) {
+      const at = { since: excludedSince(node, primary), ...whenLeftOut(primary) };
+      return report('notCovered', { agents: primary.map(nameOf).join(', ') }, at);
+    }
     const trace = isCovered ? undefined : traceOfAgent(node, options.agents, { derive, list });
     if (trace) return cannotTell(`has no CNI agent, but ${trace}`);
     if (onNode.length === 0) {
@@ -104,11 +93,8 @@ export default defineCheck({
       if (isReady) continue;
       const key = formatRef(toRef(set));
       const hasHealthyPeer = (): boolean => derive(setsWithReadyPod).has(key);
-      report(
-        'notReady',
-        { agent: nameOf(set), problem },
-        { key, since, related, hasHealthyPeer, repair: () => ({ look: describe(related[0] ?? set) }) },
-      );
+      const repair = () => ({ look: describe(related[0] ?? set) });
+      report('notReady', { agent: nameOf(set), problem }, { key, since, related, hasHealthyPeer, repair });
     }
   },
 
@@ -118,9 +104,5 @@ export default defineCheck({
 const nameOf = ({ metadata: { namespace, name } }: DaemonSet): string => `${namespace}/${name}`;
 
 /** The last change to the Node's labels and taints and to the DaemonSets. The Node has been excluded since then. */
-const excludedSince = ({ metadata }: Node, agents: readonly DaemonSet[]): string | undefined =>
-  later(
-    lastWritten(metadata, 'metadata'),
-    lastWritten(metadata, 'spec'),
-    ...agents.map(agent => lastWritten(agent.metadata, 'spec')),
-  );
+const excludedSince = (node: Node, agents: readonly DaemonSet[]): string | undefined =>
+  later(lastWritten(node.metadata, 'metadata'), ...[node, ...agents].map(of => lastWritten(of.metadata, 'spec')));

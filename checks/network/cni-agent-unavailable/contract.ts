@@ -54,7 +54,7 @@ export default defineContract(check, {
         text: 'has no Ready Pod of its CNI agent kube-system/multus: multus-x1 is Running and not Ready',
       },
     ],
-    'fail-cordoned-node': [{ on, message: 'notReady' }],
+    'fail-cordoned-node': [{ on, message: 'notReady', look: 'kubectl describe pod/calico-node-x1 -n kube-system' }],
     'fail-own-name': [
       {
         on,
@@ -68,7 +68,14 @@ export default defineContract(check, {
     'fail-only-a-plugin-added': [
       { on, message: 'notCovered', text: 'is not covered by any CNI agent: kube-system/kindnet' },
     ],
-    'fail-not-covered': [{ on, message: 'notCovered', text: 'is not covered by any CNI agent: kube-system/kindnet' }],
+    'fail-not-covered': [
+      {
+        on,
+        message: 'notCovered',
+        look: 'kubectl get daemonsets -A',
+        text: 'is not covered by any CNI agent: kube-system/kindnet',
+      },
+    ],
   },
   notApplicable: [
     'na-windows',

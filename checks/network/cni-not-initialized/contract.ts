@@ -22,7 +22,12 @@ export default defineContract(check, {
       },
     ],
     'fail-agent-there': [
-      { on, message: 'notInitialized', evidence: ['Pod kube-system/kindnet-x1 is Running, Ready False'] },
+      {
+        on,
+        message: 'notInitialized',
+        look: 'kubectl get pods -A -o wide --field-selector spec.nodeName=worker-1',
+        evidence: ['Pod kube-system/kindnet-x1 is Running, Ready False'],
+      },
     ],
     'fail-words-of-dockershim': [{ on, message: 'notInitialized' }],
     'fail-among-other-problems': [{ on, message: 'notInitialized' }],

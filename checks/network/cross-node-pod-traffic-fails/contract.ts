@@ -7,7 +7,9 @@ export default defineContract(check, {
   pass: ['pass-all-connected'],
   fail: {
     'fail-maybe-policy': [{ on, message: 'maybePolicy' }],
-    'fail-every-pair-with-policies': [{ on, message: 'everyNode' }],
+    'fail-every-pair-with-policies': [
+      { on, message: 'everyNode', look: `iptables-save -c | sed -nE '/DROP|REJECT/p'` },
+    ],
     'fail-one-node-with-policies': [{ on, message: 'unreachable' }],
     'fail-one-node': [
       {
@@ -28,7 +30,12 @@ export default defineContract(check, {
       },
     ],
     'fail-large-packets': [
-      { on, message: 'stalled', text: 'has Pods that connect to Pods on Node worker-2, but large packets are dropped' },
+      {
+        on,
+        message: 'stalled',
+        look: 'ip link',
+        text: 'has Pods that connect to Pods on Node worker-2, but large packets are dropped',
+      },
     ],
   },
   notApplicable: ['na-one-place', 'na-outside-of-sample'],

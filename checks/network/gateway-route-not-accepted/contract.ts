@@ -6,7 +6,13 @@ const on = 'HTTPRoute shop/cart';
 export default defineContract(check, {
   pass: ['pass-accepted', 'pass-earlier-spec', 'pass-service-mesh'],
   fail: {
-    'fail-gateway-of-other-group': [{ on: 'GRPCRoute shop/cart', message: 'noAnswer' }],
+    'fail-gateway-of-other-group': [
+      {
+        on: 'GRPCRoute shop/cart',
+        message: 'noAnswer',
+        look: 'kubectl describe grpcroute.gateway.networking.k8s.io/cart -n shop',
+      },
+    ],
     'fail-not-accepted': [
       {
         on,
@@ -18,11 +24,19 @@ export default defineContract(check, {
       {
         on,
         message: 'unresolved',
+        look: 'kubectl describe httproute.gateway.networking.k8s.io/cart -n shop',
         text: 'is Accepted by Gateway shop/web, but ResolvedRefs is False: BackendNotFound',
       },
     ],
-    'fail-no-gateway': [{ on, message: 'noGateway', text: 'refers to Gateway shop/web, which does not exist' }],
-    'fail-gateway-deleted': [{ on, message: 'noGateway' }],
+    'fail-no-gateway': [
+      {
+        on,
+        message: 'noGateway',
+        fix: `kubectl patch httproute.gateway.networking.k8s.io/cart -n shop --type=json -p '[{"op":"add","path":"/spec/parentRefs/0/namespace","value":"infra"}]'`,
+        text: 'refers to Gateway shop/web, which does not exist',
+      },
+    ],
+    'fail-gateway-deleted': [{ on, message: 'noGateway', look: 'kubectl get gateways.gateway.networking.k8s.io -A' }],
     'fail-no-answer': [
       {
         on: 'GRPCRoute shop/cart',
@@ -34,6 +48,13 @@ export default defineContract(check, {
     'fail-other-listeners': [
       { on, message: 'noAnswer' },
       { on, message: 'noAnswer' },
+    ],
+    'fail-gateway-misspelt': [
+      {
+        on: 'HTTPRoute shop/cart',
+        message: 'noGateway',
+        fix: `kubectl patch httproute.gateway.networking.k8s.io/cart -n shop --type=json -p '[{"op":"add","path":"/spec/parentRefs/0/name","value":"webs"}]'`,
+      },
     ],
   },
   notApplicable: ['na-no-parent', 'na-being-deleted'],

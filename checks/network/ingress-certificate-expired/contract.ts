@@ -36,10 +36,23 @@ export default defineContract(check, {
     ],
     'fail-short-lived-ends-soon': [{ on, message: 'endsSoon' }],
     'fail-encoded-twice': [{ on, message: 'unreadable' }],
-    'fail-cut-short': [{ on, message: 'unreadable' }],
+    'fail-cut-short': [
+      {
+        on,
+        message: 'unreadable',
+        fix: 'kubectl create secret tls shop-tls -n shop --cert=<CHAIN_FILE> --key=<KEY_FILE> --dry-run=client -o yaml | kubectl apply -f -',
+      },
+    ],
     'fail-empty': [{ on, message: 'unreadable' }],
     'fail-secret-missing': [{ on, message: 'noSecret', text: 'uses Secret shop-tls for TLS, which does not exist' }],
     'fail-key-missing': [{ on, message: 'noCertificate' }],
+    'fail-secret-misspelt': [
+      {
+        on: 'Ingress shop/shop',
+        message: 'noSecret',
+        fix: `kubectl patch ingress/shop -n shop --type=json -p '[{"op":"replace","path":"/spec/tls/0/secretName","value":"shops-tls"}]'`,
+      },
+    ],
   },
   notApplicable: ['na-default-certificate', 'na-being-deleted'],
   inconclusive: ['inconclusive-secret-awaited', 'inconclusive-no-dates', 'inconclusive-data-removed'],

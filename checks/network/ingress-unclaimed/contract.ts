@@ -10,15 +10,33 @@ export default defineContract(check, {
       {
         on,
         message: 'classMissing',
+        fix: `kubectl patch ingress/shop -n shop -p '{"spec":{"ingressClassName":"nginx"}}'`,
         text: 'has no address, and its IngressClass ngnix does not exist',
         evidence: ['IngressClasses: nginx (k8s.io/ingress-nginx)'],
       },
     ],
     'fail-no-class': [
-      { on, message: 'noClass', text: 'has no address and no ingressClassName, and no default IngressClass exists' },
+      {
+        on,
+        message: 'noClass',
+        fix: `kubectl patch ingress/shop -n shop -p '{"spec":{"ingressClassName":"'<CLASS>'"}}'`,
+        text: 'has no address and no ingressClassName, and no default IngressClass exists',
+      },
     ],
     'fail-address-required': [
-      { on, message: 'noAddress', text: 'has no address from the controller of its IngressClass nginx' },
+      {
+        on,
+        message: 'noAddress',
+        look: 'kubectl describe ingress/shop -n shop',
+        text: 'has no address from the controller of its IngressClass nginx',
+      },
+    ],
+    'fail-only-one-class': [
+      {
+        on: 'Ingress shop/shop',
+        message: 'noClass',
+        fix: `kubectl patch ingress/shop -n shop -p '{"spec":{"ingressClassName":"nginx"}}'`,
+      },
     ],
   },
   notApplicable: ['na-being-deleted'],

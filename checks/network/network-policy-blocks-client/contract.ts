@@ -17,7 +17,13 @@ export default defineContract(check, {
     'pass-own-service',
   ],
   fail: {
-    'fail-only-metrics-open': [{ on, message: 'notAdmitted' }],
+    'fail-only-metrics-open': [
+      {
+        on,
+        message: 'notAdmitted',
+        fix: `echo '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"catalog-from-cart-1"},"spec":{"podSelector":{"matchLabels":{"app":"catalog"}},"policyTypes":["Ingress"],"ingress":[{"from":[{"podSelector":{"matchLabels":{"app":"cart"}}}],"ports":[{"port":80,"protocol":"TCP"}]}]}}' | kubectl create -n shop -f -`,
+      },
+    ],
     'fail-other-client': [
       {
         on,
@@ -25,7 +31,13 @@ export default defineContract(check, {
         text: 'needs Service shop/catalog, but the NetworkPolicies of the Service deny ingress from the Pod: catalog',
       },
     ],
-    'fail-other-namespace': [{ on, message: 'notAdmitted' }],
+    'fail-other-namespace': [
+      {
+        on,
+        message: 'notAdmitted',
+        fix: `echo '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"catalog-from-cart-1"},"spec":{"podSelector":{"matchLabels":{"app":"catalog"}},"policyTypes":["Ingress"],"ingress":[{"from":[{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"shop"}},"podSelector":{"matchLabels":{"app":"cart"}}}],"ports":[{"port":8080,"protocol":"TCP"}]}]}}' | kubectl create -n data -f -`,
+      },
+    ],
     'fail-egress': [
       {
         on,
@@ -33,7 +45,20 @@ export default defineContract(check, {
         text: 'needs Service shop/catalog, but the NetworkPolicies of the Pod deny egress to the Service: cart',
       },
     ],
-    'fail-egress-other-port': [{ on, message: 'notLetOut' }],
+    'fail-egress-other-port': [
+      {
+        on,
+        message: 'notLetOut',
+        fix: `echo '{"apiVersion":"networking.k8s.io/v1","kind":"NetworkPolicy","metadata":{"name":"cart-1-to-catalog"},"spec":{"podSelector":{"matchLabels":{"app":"cart"}},"policyTypes":["Egress"],"egress":[{"to":[{"podSelector":{"matchLabels":{"app":"catalog"}}}],"ports":[{"port":8080,"protocol":"TCP"}]}]}}' | kubectl create -n shop -f -`,
+      },
+    ],
+    'fail-client-patched-out': [
+      {
+        on: 'Pod shop/cart-1',
+        message: 'notAdmitted',
+        fix: `kubectl patch networkpolicy/catalog -n shop --type=json -p '[{"op":"replace","path":"/spec","value":{"podSelector":{"matchLabels":{"app":"catalog"}},"ingress":[{"from":[{"podSelector":{"matchLabels":{"app":"cart"}}}]}]}}]'`,
+      },
+    ],
   },
   notApplicable: ['na-no-policy', 'na-network-of-node', 'na-no-address'],
   inconclusive: ['inconclusive-policy-is-new'],

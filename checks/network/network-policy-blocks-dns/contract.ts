@@ -23,7 +23,13 @@ export default defineContract(check, {
     ],
     'fail-only-tcp': [{ on, message: 'noDns' }],
     'fail-other-pods': [{ on, message: 'noDns' }],
-    'fail-all-but-the-cluster': [{ on, message: 'noDns' }],
+    'fail-all-but-the-cluster': [
+      {
+        on,
+        message: 'noDns',
+        fix: `kubectl patch networkpolicy/cart -n shop --type=json -p '[{"op":"add","path":"/spec/egress/-","value":{"to":[{"namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"kube-system"}},"podSelector":{"matchLabels":{"k8s-app":"kube-dns"}}}],"ports":[{"protocol":"UDP","port":53},{"protocol":"TCP","port":53}]}}]'`,
+      },
+    ],
     'fail-port-of-service': [{ on, message: 'noDns' }],
   },
   notApplicable: [

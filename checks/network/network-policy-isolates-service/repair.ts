@@ -1,5 +1,6 @@
 import { Ingress, type NetworkPolicy, type Pod, type Service } from 'kubefault/resources';
 import {
+  type AllowRule,
   allowRules,
   allowsPort,
   createPolicy,
@@ -30,19 +31,20 @@ export function repairOf(service: Service, isolation: Isolation, reader: Pick<Re
       const rules = applying.flatMap(policy => allowRules(policy, 'Ingress') ?? []);
       return applying.length === 0 || rules.some(rule => ports.some(port => allowsPort(rule, port, pod)));
     });
-  return restorePolicy(policies, worksWith) ?? addPorts(isolation) ?? allowService(service, ports, reader);
+  return restorePolicy(policies, worksWith) ?? addPorts(service, isolation) ?? allowService(service, ports, reader);
 }
 
 /** A rule for no port that the Pods declare is meant for the Service. It often has `port` in place of `targetPort`. */
-function addPorts({ pods, ports, policies }: Isolation): Repair | undefined {
-  for (const policy of policies.filter(found => pods.every(pod => isUnderPolicy(pod, found)))) {
-    const index = (allowRules(policy, 'Ingress') ?? []).findIndex(rule =>
-      pods.every(pod =>
-        declaredPorts(pod).every(
+function addPorts({ spec }: Service, { pods, ports, policies }: Isolation): Repair | undefined {
+  // If a Pod declares no port, a rule for another port may be meant for its metrics.
+  const isMistaken = (rule: AllowRule, pod: Pod): boolean =>
+    declaredPorts(pod).length === 0
+      ? (spec?.ports ?? []).some(({ port = 0, protocol = 'TCP' }) => allowsPort(rule, { port, protocol }, pod))
+      : declaredPorts(pod).every(
           ({ containerPort: port = 0, protocol = 'TCP' }) => !allowsPort(rule, { port, protocol }, pod),
-        ),
-      ),
-    );
+        );
+  for (const policy of policies.filter(found => pods.every(pod => isUnderPolicy(pod, found)))) {
+    const index = (allowRules(policy, 'Ingress') ?? []).findIndex(rule => pods.every(pod => isMistaken(rule, pod)));
     const operations = ports.map(
       value => ({ op: 'add', path: ['spec', 'ingress', index, 'ports', '-'], value }) as const,
     );

@@ -17,6 +17,7 @@ export default defineContract(check, {
       {
         on,
         message: 'everywhere',
+        look: 'kubectl get pods -A -o wide --field-selector spec.nodeName=worker-1',
         text: 'reports NetworkUnavailable, as every worker does, so no worker accepts new Pods: RouteController failed to create a route',
       },
     ],
@@ -24,6 +25,7 @@ export default defineContract(check, {
       {
         on,
         message: 'taintLeft',
+        fix: 'kubectl taint node/worker-1 node.kubernetes.io/network-unavailable-',
         text: 'accepts no new Pods because of the taint network-unavailable, but does not report NetworkUnavailable',
       },
     ],

@@ -6,7 +6,14 @@ const on = 'Node worker-1';
 export default defineContract(check, {
   pass: ['pass-own-ranges'],
   fail: {
-    'fail-no-range': [{ on, message: 'missing', text: 'has no podCIDR, which its CNI agent kube-flannel-ds needs' }],
+    'fail-no-range': [
+      {
+        on,
+        message: 'missing',
+        look: 'kubectl get nodes -o custom-columns=NAME:.metadata.name,RANGES:.spec.podCIDRs',
+        text: 'has no podCIDR, which its CNI agent kube-flannel-ds needs',
+      },
+    ],
     'fail-range-shared': [
       {
         on,

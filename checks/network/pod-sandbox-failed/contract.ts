@@ -51,7 +51,9 @@ export default defineContract(check, {
         text: 'cannot start, because its Pod sandbox cannot be created: the network of the Node is not ready (20 failures)',
       },
     ],
-    'fail-after-reboot': [{ on, message: 'noSandbox' }],
+    'fail-after-reboot': [
+      { on, message: 'noSandbox', look: 'kubectl get pods -A -o wide --field-selector spec.nodeName=worker-1' },
+    ],
     'fail-fewer-allowed': [{ on, message: 'noSandbox' }],
     'fail-event-without-time': [{ on, message: 'noSandbox' }],
   },

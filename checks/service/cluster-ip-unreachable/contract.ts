@@ -17,6 +17,7 @@ export default defineContract(check, {
       {
         on,
         message: 'nowhere',
+        look: `iptables-save -c | sed -nE '/DROP|REJECT/p'`,
         text: 'is unreachable at ClusterIP 10.96.3.4:80 from every tested Node (no answer), although its Pods answer',
       },
     ],

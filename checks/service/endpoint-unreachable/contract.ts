@@ -7,7 +7,9 @@ export default defineContract(check, {
   pass: ['pass-connected'],
   fail: {
     'fail-silent-everywhere': [{ on, message: 'unreachable' }],
-    'fail-other-node-with-policies': [{ on, message: 'unreachable' }],
+    'fail-other-node-with-policies': [
+      { on, message: 'unreachable', look: `iptables-save -c | sed -nE '/DROP|REJECT/p'` },
+    ],
     'fail-maybe-policy': [
       {
         on,
@@ -26,6 +28,7 @@ export default defineContract(check, {
       {
         on,
         message: 'refused',
+        fix: `kubectl patch service/web -n shop --type=json -p '[{"op":"add","path":"/spec/ports/0/targetPort","value":'<PORT>'}]'`,
         text: 'routes to Pod shop/web-1 at 10.244.1.7:8080, where no process listens (connection refused)',
       },
     ],

@@ -26,6 +26,7 @@ export default defineContract(check, {
       {
         on,
         message: 'stale',
+        look: 'kubectl describe service/cart -n shop',
         text: 'routes traffic to stale endpoints: 10.0.0.8 (Pod cart-1 has another IP address)',
       },
     ],

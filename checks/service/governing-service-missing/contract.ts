@@ -13,7 +13,13 @@ export default defineContract(check, {
         text: 'has serviceName db, but this Service does not exist, so db-0.db does not resolve',
       },
     ],
-    'fail-one-pod-names-peer': [{ on, message: 'missing' }],
+    'fail-one-pod-names-peer': [
+      {
+        on,
+        message: 'missing',
+        fix: 'kubectl create service clusterip db --clusterip=None -n shop && kubectl set selector service/db -n shop app=db',
+      },
+    ],
     'fail-not-headless': [
       {
         on,
@@ -25,9 +31,11 @@ export default defineContract(check, {
       {
         on,
         message: 'selectsOthers',
+        fix: 'kubectl set selector service/db -n shop app=db',
         text: 'has serviceName db, but this Service does not select its Pods, so db-0.db does not resolve',
       },
     ],
+    'fail-service-of-other-pods': [{ on: 'StatefulSet shop/db', message: 'selectsOthers', fix: null }],
   },
   notApplicable: ['na-one-pod', 'na-names-no-service', 'na-endpoints-by-hand', 'na-being-deleted'],
   inconclusive: ['inconclusive-created-just-now'],

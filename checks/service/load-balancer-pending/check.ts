@@ -1,6 +1,6 @@
 import { EventsOf } from 'kubefault/documents';
 import { Service } from 'kubefault/resources';
-import { defineCheck, describe, excerpt, formatEvent, type Repair, toRef } from 'kubefault/sdk';
+import { appliedSpecOf, defineCheck, describe, excerpt, formatEvent, patch, type Repair, toRef } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -45,7 +45,7 @@ export default defineCheck({
       found => found.status === (found.type?.endsWith('Error') ? 'True' : 'False'),
     );
     const repair = (): Repair => ({ look: describe(service) });
-    if (!refusal) return report('pending', {}, { repair });
+    if (!refusal) return report('pending', {}, { repair: () => restoreType(service) ?? repair() });
     const reason = excerpt(refusal.message || refusal.reason || 'no reason');
     report(
       'refused',
@@ -56,3 +56,16 @@ export default defineCheck({
 
   evidence: (service, { read }) => read(EventsOf, toRef(service)).slice(-3).map(formatEvent),
 });
+
+/** Undefined: the last applied type is LoadBalancer too, or unknown. */
+function restoreType(service: Service): Repair | undefined {
+  const applied = appliedSpecOf(service);
+  const type = applied?.type ?? 'ClusterIP';
+  if (!applied || type === 'LoadBalancer') return undefined;
+  return {
+    fix: patch(service, { spec: { type } }),
+    warning: 'Writes back the last applied type. The Service then gets no load balancer.',
+    look: describe(service),
+    advice: 'If the Service needs a load balancer, install or repair a load balancer controller instead.',
+  };
+}

@@ -14,12 +14,19 @@ export default defineContract(check, {
         evidence: ['2026-01-01T11:58:00Z SyncLoadBalancerFailed: Error syncing load balancer: quota exceeded'],
       },
     ],
-    'fail-ingress-without-address': [{ on, message: 'pending' }],
+    'fail-ingress-without-address': [{ on, message: 'pending', look: 'kubectl describe service/cart -n shop' }],
     'fail-no-pool': [
       {
         on: 'Service shop/web',
         message: 'refused',
         text: 'has no load balancer address, and its controller reports cilium.io/IPAMRequestSatisfied=False: There are no enabled pools',
+      },
+    ],
+    'fail-type-patched': [
+      {
+        on: 'Service shop/cart',
+        message: 'pending',
+        fix: `kubectl patch service/cart -n shop -p '{"spec":{"type":"ClusterIP"}}'`,
       },
     ],
   },

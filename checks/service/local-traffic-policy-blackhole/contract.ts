@@ -15,6 +15,7 @@ export default defineContract(check, {
       {
         on,
         message: 'nodePort',
+        fix: `kubectl patch service/cart -n shop -p '{"spec":{"externalTrafficPolicy":"Cluster"}}'`,
         text: 'has externalTrafficPolicy Local and a ready Pod only on Node worker-1, so all other Nodes drop traffic to its NodePort',
       },
     ],
@@ -26,7 +27,13 @@ export default defineContract(check, {
         text: 'has internalTrafficPolicy Local and no ready Pod on Node worker-2, so traffic from the Pods there is dropped',
       },
     ],
-    'fail-client-on-untainted-control-plane': [{ on: 'Service shop/cart', message: 'internal' }],
+    'fail-client-on-untainted-control-plane': [
+      {
+        on: 'Service shop/cart',
+        message: 'internal',
+        fix: `kubectl patch service/cart -n shop -p '{"spec":{"internalTrafficPolicy":"Cluster"}}'`,
+      },
+    ],
   },
   notApplicable: ['na-cluster', 'na-load-balancer', 'na-no-ready-pod', 'na-being-deleted', 'na-service-alone'],
   inconclusive: ['inconclusive-endpoint-moved-just-now', 'inconclusive-endpoint-without-node'],

@@ -59,12 +59,32 @@ export default defineContract(check, {
       {
         on,
         message: 'onlySidecar',
+        fix: `kubectl patch service/cart -n shop --type=json -p '[{"op":"add","path":"/spec/ports/0/targetPort","value":8080}]'`,
         text: 'port 80/TCP has targetPort http, a TCP port of a sidecar, but Kubernetes v1.32.9 does not resolve named ports of sidecars',
       },
     ],
     'fail-pending-pod': [{ on, message: 'unresolved' }],
-    'fail-port-name-typo': [{ on: 'Service port-name-typo/cart', message: 'unresolved' }],
-    'fail-canary-without-port-name': [{ on: 'Service canary-without-port-name/cart', message: 'partly' }],
+    'fail-port-name-typo': [
+      {
+        on: 'Service port-name-typo/cart',
+        message: 'unresolved',
+        fix: `kubectl patch service/cart -n port-name-typo --type=json -p '[{"op":"add","path":"/spec/ports/0/targetPort","value":"http"}]'`,
+      },
+    ],
+    'fail-canary-without-port-name': [
+      {
+        on: 'Service canary-without-port-name/cart',
+        message: 'partly',
+        fix: `kubectl patch service/cart -n canary-without-port-name --type=json -p '[{"op":"add","path":"/spec/ports/0/targetPort","value":'<PORT>'}]'`,
+      },
+    ],
+    'fail-target-port-patched': [
+      {
+        on: 'Service shop/cart',
+        message: 'unresolved',
+        fix: `kubectl patch service/cart -n shop --type=json -p '[{"op":"add","path":"/spec/ports/0/targetPort","value":"web"}]'`,
+      },
+    ],
   },
   notApplicable: [
     'na-service-alone',

@@ -14,12 +14,15 @@ export default defineContract(check, {
       {
         on: 'Service shop/cart',
         message: 'noneReady',
+        look: 'kubectl describe pod/cart-1 -n shop',
         text: 'has 2 endpoints, and none is ready',
         evidence: ['Pod shop/cart-1 is Running, Ready False'],
       },
     ],
     'fail-service-alone': [{ on: 'Service shop/cart', message: 'noEndpoint', text: 'has no endpoints' }],
-    'fail-endpoints-null': [{ on: 'Service shop/cart', message: 'noEndpoint' }],
+    'fail-endpoints-null': [
+      { on: 'Service shop/cart', message: 'noEndpoint', look: 'kubectl describe deployment/cart -n shop' },
+    ],
     'fail-only-terminating-endpoints': [{ on: 'Service shop/cart', message: 'noneReady' }],
     'fail-slice-of-another-service': [{ on: 'Service shop/cart', message: 'noEndpoint' }],
     'fail-slice-in-other-namespace': [{ on: 'Service shop/cart', message: 'noEndpoint' }],
@@ -28,12 +31,15 @@ export default defineContract(check, {
     'fail-selects-old-version': [{ on: 'Service shop/cart', message: 'noEndpoint' }],
     'fail-old-replica-set-at-zero': [{ on: 'Service shop/cart', message: 'noEndpoint' }],
     'fail-pod-beside-workload-at-zero': [{ on: 'Service shop/cart', message: 'noneReady' }],
-    'fail-daemon-set-not-seen-by-its-controller': [{ on: 'Service shop/cart', message: 'noEndpoint' }],
+    'fail-daemon-set-not-seen-by-its-controller': [
+      { on: 'Service shop/cart', message: 'noEndpoint', look: 'kubectl describe daemonset/cart -n shop' },
+    ],
     'fail-scaled-to-zero-not-ignored': [{ on: 'Service shop/cart', message: 'noEndpoint' }],
     'fail-scaled-to-zero-and-needed': [
       {
         on: 'Service shop/cart',
         message: 'scaledToZero',
+        fix: 'kubectl scale deployment/cart -n shop --replicas=1',
         text: 'has no endpoints: Deployment shop/cart has 0 desired Pods, but Pod shop/web-1 needs the Service',
       },
     ],
@@ -42,7 +48,9 @@ export default defineContract(check, {
     'fail-behind-ingress-by-default': [{ on: 'Service shop/cart', message: 'noneReady' }],
     'fail-behind-validating-webhook': [{ on: 'Service shop/cart', message: 'noEndpoint' }],
     'fail-behind-mutating-webhook': [{ on: 'Service shop/cart', message: 'noEndpoint' }],
-    'fail-behind-api-service': [{ on: 'Service shop/cart', message: 'noEndpoint' }],
+    'fail-behind-api-service': [
+      { on: 'Service shop/cart', message: 'noEndpoint', look: 'kubectl describe service/cart -n shop' },
+    ],
     'fail-no-primary': [
       { on: 'Cluster shop/db', message: 'noLeader', text: 'has no endpoints: no Pod has the label role=primary' },
     ],

@@ -5,7 +5,9 @@ export default defineContract(check, {
   pass: ['pass-connected', 'pass-local'],
   fail: {
     'fail-one-node-with-policies': [{ on: 'Service shop/web', message: 'unreachable' }],
-    'fail-every-node': [{ on: 'Service shop/web', message: 'unreachable' }],
+    'fail-every-node': [
+      { on: 'Service shop/web', message: 'unreachable', look: `iptables-save -c | sed -nE '/DROP|REJECT/p'` },
+    ],
     'fail-maybe-policy': [{ on: 'Service shop/web', message: 'maybePolicy' }],
     'fail-one-node': [
       {

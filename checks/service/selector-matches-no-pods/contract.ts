@@ -44,17 +44,62 @@ export default defineContract(check, {
     ],
     'fail-same-labels-other-namespace': [{ on: 'Service shop/cart', message: 'noMatch' }],
     'fail-only-completed-job-pods': [{ on: 'Service shop/cart', message: 'noMatch' }],
-    'fail-label-named-constructor': [{ on: 'Service shop/cart', message: 'noMatch' }],
+    'fail-label-named-constructor': [
+      { on: 'Service shop/cart', message: 'noMatch', fix: 'kubectl set selector service/cart -n shop app=cart' },
+    ],
     'fail-one-of-two-labels': [{ on: 'Service shop/cart', message: 'noMatch' }],
     'fail-selects-old-version': [{ on: 'Service shop/cart', message: 'noMatch' }],
     'fail-service-alone': [{ on: 'Service shop/cart', message: 'noMatch' }],
-    'fail-misspelt-role': [{ on: 'Service shop/cart', message: 'noMatch' }],
+    'fail-misspelt-role': [
+      {
+        on: 'Service shop/cart',
+        message: 'noMatch',
+        fix: 'kubectl set selector service/cart -n shop cluster=db,role=replica',
+      },
+    ],
     'fail-misspelt-selector-of-operator': [{ on: 'Cluster shop/db', message: 'noMatch' }],
     'fail-role-that-no-pod-has': [{ on: 'Cluster shop/db', message: 'noMatch' }],
-    'fail-component-with-other-labels': [{ on: 'Service kube-system/cart', message: 'noMatch' }],
+    'fail-component-with-other-labels': [
+      {
+        on: 'Service kube-system/cart',
+        message: 'noMatch',
+        fix: 'kubectl set selector service/cart -n kube-system <LABELS>',
+      },
+    ],
     'fail-selector-typo': [{ on: 'Service selector-typo/cart', message: 'noMatch' }],
     'fail-openshift-operator-is-down': [
       { on: 'Service openshift-machine-api/machine-api-operator-webhook', message: 'noMatch' },
+    ],
+    'fail-job-lacks-a-label': [
+      {
+        on: 'Service shop/cart',
+        message: 'jobToo',
+        fix: `kubectl patch service/cart -n shop -p '{"spec":{"selector":{"tier":"web"}}}'`,
+      },
+    ],
+    'fail-label-lost-in-rollout': [
+      {
+        on: 'Service shop/cart',
+        message: 'noMatch',
+        fix: `kubectl patch deployment/cart -n shop -p '{"spec":{"template":{"metadata":{"labels":{"version":"v1"}}}}}'`,
+      },
+    ],
+    'fail-new-version-rolled-out': [
+      {
+        on: 'Service shop/cart',
+        message: 'noMatch',
+        fix: 'kubectl set selector service/cart -n shop app=cart,version=v2',
+      },
+    ],
+    'fail-related-name': [
+      {
+        on: 'Service shop/cart-http',
+        message: 'noMatch',
+        fix: 'kubectl set selector service/cart-http -n shop app=cart',
+      },
+    ],
+    'fail-selector-patched': [
+      { on: 'Service shop/basket', message: 'noMatch', fix: 'kubectl set selector service/basket -n shop app=cart' },
     ],
   },
   notApplicable: [

@@ -1,5 +1,14 @@
 import { ReplicaSet, type Service } from 'kubefault/resources';
-import { lastWritten, latest, type PodTemplate, type Reader, type Ref, selectsTemplate } from 'kubefault/sdk';
+import {
+  type Labels,
+  lastWritten,
+  latest,
+  misspelt,
+  type PodTemplate,
+  type Reader,
+  type Ref,
+  selectsTemplate,
+} from 'kubefault/sdk';
 
 /**
  * Finds out whether a Service targets the wrong workload. Undefined: it does not seem so. All three signs must hold:
@@ -55,4 +64,26 @@ export function relabellingOf(
     if (wasSelected && Date.parse(since) > Date.parse(lastWritten(metadata, 'spec') ?? '')) return { template, since };
   }
   return undefined;
+}
+
+/** The selector with the keys and values that exist in place of misspelt keys and values. */
+export function withoutTypos(selector: Labels, templates: readonly PodTemplate[]): Labels {
+  const existing = templates.flatMap(({ labels }) => Object.entries(labels));
+  const corrected = (word: string, words: readonly string[]): string =>
+    words.includes(word) ? word : (misspelt(word, words) ?? word);
+  return Object.fromEntries(
+    Object.entries(selector).map(([written, value]) => {
+      const key = corrected(
+        written,
+        existing.map(([other]) => other),
+      );
+      return [
+        key,
+        corrected(
+          value,
+          existing.flatMap(([other, found]) => (other === key ? found : [])),
+        ),
+      ];
+    }),
+  );
 }

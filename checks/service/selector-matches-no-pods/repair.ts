@@ -7,7 +7,6 @@ import {
   isLive,
   type Labels,
   lastingLabels,
-  misspelt,
   narrowSelector,
   type PodTemplate,
   patch,
@@ -17,7 +16,7 @@ import {
   setSelector,
   workloadOf,
 } from 'kubefault/sdk';
-import { areRelated } from './facts.ts';
+import { areRelated, withoutTypos } from './facts.ts';
 
 /** Selects the Pods of one template. The selector keeps its keys, if they tell these Pods from all others. */
 export function selectOnly(service: Service, meant: PodTemplate, templates: readonly PodTemplate[]): Command {
@@ -56,29 +55,7 @@ export function selectIntended(
   if (!meant || another)
     return { fix: setSelector(service), look: command`kubectl get pods -n ${namespace} --show-labels` };
   const warning = `Sends the traffic to all Pods of ${formatRef(meant.of)}.`;
-  return { fix: selectOnly(service, meant, workloads), warning };
-}
-
-/** The selector with the keys and values that exist in place of misspelt keys and values. */
-function withoutTypos(selector: Labels, templates: readonly PodTemplate[]): Labels {
-  const existing = templates.flatMap(({ labels }) => Object.entries(labels));
-  const corrected = (word: string, words: readonly string[]): string =>
-    words.includes(word) ? word : (misspelt(word, words) ?? word);
-  return Object.fromEntries(
-    Object.entries(selector).map(([written, value]) => {
-      const key = corrected(
-        written,
-        existing.map(([other]) => other),
-      );
-      return [
-        key,
-        corrected(
-          value,
-          existing.flatMap(([other, found]) => (other === key ? found : [])),
-        ),
-      ];
-    }),
-  );
+  return { fix: selectOnly(service, meant, templates), warning };
 }
 
 /** Gives a Deployment its labels back, because policies and budgets may select them too. A new version keeps its label. */

@@ -23,7 +23,13 @@ export default defineContract(check, {
     'fail-quoted-number': [{ on: 'Service shop/cart', message: 'unresolved' }],
     'fail-one-port-of-two': [{ on: 'Service shop/cart', message: 'unresolved' }],
     'fail-port-in-slice-without-ready-endpoint': [{ on: 'Service shop/cart', message: 'unresolved' }],
-    'fail-no-selector-other-port-name': [{ on: 'Service shop/cart', message: 'unresolved' }],
+    'fail-no-selector-other-port-name': [
+      {
+        on: 'Service shop/cart',
+        message: 'unresolved',
+        look: 'kubectl describe endpointslices -n shop -l kubernetes.io/service-name=cart',
+      },
+    ],
     'fail-undeclared-number': [
       {
         on: 'Service shop/cart',
@@ -33,11 +39,18 @@ export default defineContract(check, {
     ],
     'fail-target-port-unset': [{ on: 'Service shop/cart', message: 'undeclared' }],
     'fail-declared-by-init-container': [{ on: 'Service shop/cart', message: 'undeclared' }],
-    'fail-declared-by-finished-pod': [{ on: 'Service shop/cart', message: 'undeclared' }],
+    'fail-declared-by-finished-pod': [
+      {
+        on: 'Service shop/cart',
+        message: 'undeclared',
+        fix: `kubectl patch service/cart -n shop --type=json -p '[{"op":"add","path":"/spec/ports/0/targetPort","value":8080}]'`,
+      },
+    ],
     'fail-other-protocol': [
       {
         on: 'Service shop/cart',
         message: 'undeclared',
+        fix: `kubectl patch service/cart -n shop --type=json -p '[{"op":"add","path":"/spec/ports/0/protocol","value":"TCP"}]'`,
         text: 'port 53/UDP targets 5353/UDP, which is not among the declared ports of 1 Pod: 5353/TCP, 8080/TCP',
       },
     ],
@@ -50,6 +63,35 @@ export default defineContract(check, {
     ],
     'fail-port-name-typo': [{ on: 'Service port-name-typo/cart', message: 'unresolved' }],
     'fail-wrong-target-port': [{ on: 'Service wrong-target-port/cart', message: 'undeclared' }],
+    'fail-other-program-lacks-a-label': [
+      {
+        on: 'Service shop/cart',
+        message: 'otherProgram',
+        fix: `kubectl patch service/cart -n shop -p '{"spec":{"selector":{"tier":"web"}}}'`,
+      },
+    ],
+    'fail-port-of-same-name': [
+      {
+        on: 'Service shop/cart',
+        message: 'undeclared',
+        fix: `kubectl patch service/cart -n shop --type=json -p '[{"op":"add","path":"/spec/ports/0/targetPort","value":9090}]'`,
+      },
+    ],
+    'fail-probed-but-undeclared': [{ on: 'Service shop/cart', message: 'undeclared', fix: null }],
+    'fail-target-port-patched': [
+      {
+        on: 'Service shop/cart',
+        message: 'undeclared',
+        fix: `kubectl patch service/cart -n shop --type=json -p '[{"op":"add","path":"/spec/ports/0/targetPort","value":9090}]'`,
+      },
+    ],
+    'fail-two-declared-ports': [
+      {
+        on: 'Service shop/cart',
+        message: 'undeclared',
+        fix: `kubectl patch service/cart -n shop --type=json -p '[{"op":"add","path":"/spec/ports/0/targetPort","value":'<PORT>'}]'`,
+      },
+    ],
   },
   notApplicable: [
     'na-service-alone',

@@ -22,7 +22,12 @@ export default defineContract(check, {
       },
     ],
     'fail-detach-hangs': [
-      { on, message: 'notDetached', text: 'has failed to detach volume pv-1 from Node worker-1: disk is busy' },
+      {
+        on,
+        message: 'notDetached',
+        look: 'kubectl describe volumeattachment/csi-1',
+        text: 'has failed to detach volume pv-1 from Node worker-1: disk is busy',
+      },
     ],
   },
   inconclusive: ['inconclusive-created-just-now'],

@@ -17,10 +17,12 @@ export default defineContract(check, {
       {
         on,
         message: 'missing',
+        fix: `kubectl get pod/db-0 -n shop -o json | kubectl patch --local -f - -p '{"spec":{"nodeName":null,"ephemeralContainers":null,"volumes":[{"name":"files","persistentVolumeClaim":{"claimName":"data"}}]}}' -o json | kubectl replace --force -f -`,
         text: 'needs PersistentVolumeClaim dta for volume files, but it was not found. The namespace has data, logs',
       },
     ],
-    'fail-claim-of-other-namespace': [{ on, message: 'missing' }],
+    'fail-claim-of-other-namespace': [{ on, message: 'missing', look: 'kubectl get pvc -n shop' }],
+    'fail-similar-claim-in-use': [{ on: 'Pod shop/db-0', message: 'missing', fix: null }],
   },
   notApplicable: ['na-no-claims', 'na-finished', 'na-being-deleted'],
   inconclusive: ['inconclusive-created-just-now'],

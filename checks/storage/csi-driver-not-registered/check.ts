@@ -8,17 +8,9 @@ import {
   Pod,
   StorageClass,
 } from 'kubefault/resources';
-import {
-  command,
-  defineCheck,
-  isVirtualNode,
-  migratedDriver,
-  plural,
-  podsNotRunning,
-  showPodsOn,
-  toRef,
-} from 'kubefault/sdk';
+import { defineCheck, isVirtualNode, migratedDriver, plural, podsNotRunning, showPodsOn, toRef } from 'kubefault/sdk';
 import { driversNeeded, hasProvisioner, missingSince, pluginOf, waitedSince, waitingClaims } from './facts.ts';
+import { showDrivers } from './repair.ts';
 
 export default defineCheck({
   version: 4,
@@ -78,11 +70,7 @@ export default defineCheck({
     const since = claims.flatMap(claim => waitedSince(claim, subject, { derive }) ?? []).toSorted()[0];
     const needed = migratedDriver(provisioner) ?? provisioner;
     const data = { claims: plural(claims.length, 'PersistentVolumeClaim'), provisioner, needed };
-    report('noProvisioner', data, {
-      since,
-      related: claims.slice(0, 20).map(toRef),
-      repair: () => ({ look: command`kubectl get csidrivers,storageclasses` }),
-    });
+    report('noProvisioner', data, { since, related: claims.slice(0, 20).map(toRef), repair: showDrivers });
   },
 
   evidence(subject, { get }) {

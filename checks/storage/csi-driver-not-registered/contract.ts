@@ -48,9 +48,17 @@ export default defineContract(check, {
     'fail-phase-not-set': [{ on: storageClass, message: 'noProvisioner' }],
     'fail-name-only-inside-a-word': [{ on: storageClass, message: 'noProvisioner' }],
     'fail-common-word-in-an-argument': [{ on: storageClass, message: 'noProvisioner' }],
-    'fail-common-word-in-a-name': [{ on: storageClass, message: 'noProvisioner' }],
+    'fail-common-word-in-a-name': [
+      { on: storageClass, message: 'noProvisioner', look: 'kubectl get csidrivers,storageclasses' },
+    ],
     'fail-provisioner-missing': [{ on: 'StorageClass provisioner-missing', message: 'noProvisioner' }],
-    'fail-csi-driver-absent': [{ on: 'Node kind-worker', message: 'notRegistered' }],
+    'fail-csi-driver-absent': [
+      {
+        on: 'Node kind-worker',
+        message: 'notRegistered',
+        look: 'kubectl get pods -A -o wide --field-selector spec.nodeName=kind-worker',
+      },
+    ],
     'fail-only-common-words': [
       { on: 'StorageClass gke', message: 'noProvisioner' },
       { on: 'StorageClass azure', message: 'noProvisioner' },

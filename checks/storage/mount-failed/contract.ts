@@ -86,7 +86,7 @@ export default defineContract(check, {
     'fail-series': [{ on, message: 'notMounted' }],
     'fail-block-device': [{ on, message: 'notMounted' }],
     'fail-no-status-yet': [{ on, message: 'notMounted' }],
-    'fail-after-reboot': [{ on, message: 'notMounted' }],
+    'fail-after-reboot': [{ on, message: 'notMounted', look: 'kubectl describe pod/web-1 -n shop' }],
     'fail-fewer-allowed': [{ on, message: 'notMounted' }],
     'fail-host-path-missing': [{ on: 'Deployment host-path-missing/backup', message: 'notMounted' }],
     'fail-waited-before-the-timeout': [{ on, message: 'notMounted' }],

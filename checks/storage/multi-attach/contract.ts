@@ -10,12 +10,25 @@ export default defineContract(check, {
       {
         on,
         message: 'attached',
+        fix: 'kubectl taint node/worker-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute',
         text: 'has a Multi-Attach error: volume pv-1 is still attached to Node worker-1',
         evidence: ['pv-1 is attached to worker-1. The Node has Ready=Unknown'],
       },
     ],
     'fail-used-by-other-pod': [
-      { on, message: 'inUse', text: 'has a Multi-Attach error: volume pv-1 is used by Pod db-0 on Node worker-1' },
+      {
+        on,
+        message: 'inUse',
+        look: 'kubectl describe volumeattachment/csi-worker-1',
+        text: 'has a Multi-Attach error: volume pv-1 is used by Pod db-0 on Node worker-1',
+      },
+    ],
+    'fail-rolling-update': [
+      {
+        on: 'Deployment shop/db',
+        message: 'inUse',
+        fix: `kubectl patch deployment/db -n shop -p '{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}'`,
+      },
     ],
   },
   notApplicable: ['na-pod-alone', 'na-being-deleted'],

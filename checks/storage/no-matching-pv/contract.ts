@@ -14,7 +14,12 @@ export default defineContract(check, {
   ],
   fail: {
     'fail-too-small': [
-      { on, message: 'noVolume', text: 'is Pending, and no PersistentVolume matches: pv-1 has 1Gi, not 5Gi' },
+      {
+        on,
+        message: 'noVolume',
+        fix: `kubectl get persistentvolumeclaim/data -n shop -o json | kubectl patch --local -f - -p '{"spec":{"resources":{"requests":{"storage":"1Gi"}}}}' -o json | kubectl replace --force -f -`,
+        text: 'is Pending, and no PersistentVolume matches: pv-1 has 1Gi, not 5Gi',
+      },
     ],
     'fail-no-volume': [
       { on, message: 'noVolume', text: 'is Pending, and no PersistentVolume matches: there is none without a class' },
@@ -31,10 +36,11 @@ export default defineContract(check, {
       {
         on,
         message: 'noVolume',
+        fix: `kubectl get persistentvolumeclaim/data -n shop -o json | kubectl patch --local -f - -p '{"spec":{"accessModes":["ReadWriteOnce"]}}' -o json | kubectl replace --force -f -`,
         text: 'is Pending, and no PersistentVolume matches: pv-1 has accessModes ReadWriteOnce, not ReadWriteOnce, ReadWriteMany',
       },
     ],
-    'fail-block-volume': [{ on, message: 'noVolume' }],
+    'fail-block-volume': [{ on, message: 'noVolume', look: 'kubectl get pv' }],
     'fail-other-class': [
       { on, message: 'noVolume', text: 'is Pending, and no PersistentVolume matches: pv-1 has class fast, not manual' },
     ],
@@ -53,6 +59,7 @@ export default defineContract(check, {
       {
         on,
         message: 'noVolume',
+        fix: `kubectl patch persistentvolume/pv-1 -p '{"spec":{"claimRef":{"uid":"c-1","resourceVersion":null}}}'`,
         text: 'is Pending, and no PersistentVolume matches: pv-1 is Released, and still reserved for the deleted PersistentVolumeClaim shop/data',
       },
     ],
@@ -67,6 +74,13 @@ export default defineContract(check, {
     'fail-volume-not-available': [{ on, message: 'noVolume' }],
     'fail-local-volume': [
       { on, message: 'noVolume', text: 'is Pending, and no PersistentVolume matches: there is none of class manual' },
+    ],
+    'fail-volume-name-misspelt': [
+      {
+        on: 'PersistentVolumeClaim shop/data',
+        message: 'noVolume',
+        fix: `kubectl get persistentvolumeclaim/data -n shop -o json | kubectl patch --local -f - -p '{"spec":{"volumeName":"ghosts"}}' -o json | kubectl replace --force -f -`,
+      },
     ],
   },
   notApplicable: ['na-provisioner', 'na-no-class', 'na-class-does-not-exist', 'na-lost', 'na-being-deleted'],

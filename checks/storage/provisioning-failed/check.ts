@@ -48,7 +48,7 @@ export default defineCheck({
   },
   repair:
     'Correct the reported error in the claim, in StorageClass {storageClass} or in the storage system. The log of the provisioner has details.',
-  causedBy: { 'storage/csi-driver-not-registered': 'reference' },
+  causedBy: { 'storage/csi-driver-not-registered': 'reference', 'storage/no-matching-pv': 'same-object' },
 
   examine(claim, { cannotTell, derive, get, older, options, read, report, skip }) {
     const { phase = 'Pending' } = claim.status ?? {};

@@ -41,7 +41,20 @@ export default defineContract(check, {
         text: 'is Pending and unused, with ProvisioningFailed from disk.example.com: quota exceeded',
       },
     ],
-    'fail-each-attempt-has-an-event': [{ on: 'PersistentVolumeClaim shop/data', message: 'refusedUnused' }],
+    'fail-each-attempt-has-an-event': [
+      {
+        on: 'PersistentVolumeClaim shop/data',
+        message: 'refusedUnused',
+        look: 'kubectl describe persistentvolumeclaim/data -n shop',
+      },
+    ],
+    'fail-mount-options': [
+      {
+        on: 'PersistentVolumeClaim shop/data',
+        message: 'refusedUnused',
+        fix: `kubectl patch storageclass/fast -p '{"mountOptions":null}'`,
+      },
+    ],
   },
   notApplicable: ['na-volume-named', 'na-waits-for-first-pod', 'na-claim-alone', 'na-being-deleted'],
   inconclusive: ['inconclusive-refused-just-now', 'inconclusive-events-not-recorded'],

@@ -10,6 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'failed',
+        look: 'kubectl describe persistentvolume/pv-1',
         text: 'is Failed, and was not reclaimed from the deleted PersistentVolumeClaim shop/data: disk is still in use',
         evidence: ['2026-01-01T11:59:00Z VolumeFailedDelete: disk is still in use'],
       },

@@ -16,10 +16,11 @@ export default defineContract(check, {
       {
         on,
         message: 'lost',
+        fix: `kubectl patch persistentvolume/pv-1 -p '{"spec":{"claimRef":{"uid":"uid-1","resourceVersion":null}}}'`,
         text: 'has lost its PersistentVolume: pv-1 is bound to an earlier PersistentVolumeClaim of the same name',
       },
     ],
-    'fail-lost-although-volume-exists': [{ on, message: 'lost' }],
+    'fail-lost-although-volume-exists': [{ on, message: 'lost', look: 'kubectl get pv' }],
     'fail-volume-of-other-namespace': [{ on, message: 'lost' }],
   },
   notApplicable: ['na-pending', 'na-being-deleted'],

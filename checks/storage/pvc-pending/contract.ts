@@ -29,6 +29,7 @@ export default defineContract(check, {
       {
         on,
         message: 'pendingUnused',
+        look: 'kubectl describe persistentvolumeclaim/data -n shop',
         text: 'is Pending, and no Pod uses it yet: it has no storageClassName, and got no default StorageClass',
       },
     ],

@@ -16,12 +16,18 @@ export default defineContract(check, {
       {
         on,
         message: 'claim',
+        fix: `kubectl get persistentvolumeclaim/data -n shop -o json | kubectl patch --local -f - -p '{"spec":{"storageClassName":"fast"}}' -o json | kubectl replace --force -f -`,
         text: 'is Pending, because StorageClass fats does not exist',
         evidence: ['StorageClasses of the cluster: fast'],
       },
     ],
     'fail-claim-alone': [
-      { on, message: 'claimUnused', text: 'is Pending and unused, and its StorageClass fast does not exist' },
+      {
+        on,
+        message: 'claimUnused',
+        look: 'kubectl get storageclasses',
+        text: 'is Pending and unused, and its StorageClass fast does not exist',
+      },
     ],
     'fail-named-by-annotation': [{ on, message: 'claim' }],
     'fail-volume-of-class-is-released': [{ on, message: 'claimUnused' }],
@@ -33,6 +39,13 @@ export default defineContract(check, {
       },
     ],
     'fail-claim-of-template': [{ on: 'PersistentVolumeClaim shop/data-db-0', message: 'claimUnused' }],
+    'fail-class-of-other-cluster': [
+      {
+        on: 'PersistentVolumeClaim shop/data',
+        message: 'claim',
+        fix: `kubectl get persistentvolumeclaim/data -n shop -o json | kubectl patch --local -f - -p '{"spec":{"storageClassName":"fast"}}' -o json | kubectl replace --force -f -`,
+      },
+    ],
   },
   notApplicable: ['na-no-class', 'na-being-deleted', 'na-scaled-to-zero'],
   healthyWithout: {

@@ -10,6 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'bytes',
+        fix: `kubectl patch persistentvolumeclaim/data -n shop -p '{"spec":{"resources":{"requests":{"storage":"'<SIZE>'"}}}}'`,
         text: 'is nearly full: 9.5Gi of 100Gi are free',
         evidence: ['StorageClass standard allows volume expansion'],
       },

@@ -17,6 +17,7 @@ export default defineContract(check, {
       {
         on,
         message: 'noUsableNode',
+        fix: 'kubectl uncordon worker-1',
         text: 'has a volume node affinity conflict for pv-1 (PersistentVolumeClaim data): Node worker-1 is cordoned',
       },
     ],
@@ -27,7 +28,7 @@ export default defineContract(check, {
         text: 'has no Node that matches the node affinity of pv-1 (PersistentVolumeClaim data): kubernetes.io/hostname In worker-1',
       },
     ],
-    'fail-node-not-ready': [{ on, message: 'noUsableNode' }],
+    'fail-node-not-ready': [{ on, message: 'noUsableNode', look: 'kubectl describe node/worker-1' }],
     'fail-node-tainted': [
       {
         on,
@@ -61,7 +62,9 @@ export default defineContract(check, {
     ],
     'fail-volume-of-lost-node': [{ on, message: 'noVolumeNear' }],
     'fail-class-for-other-zone': [{ on, message: 'noVolumeNear' }],
-    'fail-cordon-forgotten': [{ on: 'StatefulSet cordon-forgotten/db', message: 'noUsableNode' }],
+    'fail-cordon-forgotten': [
+      { on: 'StatefulSet cordon-forgotten/db', message: 'noUsableNode', fix: 'kubectl uncordon kind-worker' },
+    ],
   },
   notApplicable: [
     'na-pod-alone',
