@@ -13,4 +13,6 @@ export default defineScenario({
     await kubectl(['delete', 'hpa', 'cart']);
     await kubectl(['delete', 'crd', metric]);
   },
+  works: async ({ kubectl }) =>
+    (await kubectl(['get', 'deployment', 'cart', '-o', 'jsonpath={.status.readyReplicas}'])) === '10',
 });

@@ -5,4 +5,8 @@ export default defineScenario({
   fails: {
     'service/named-target-port-unresolved': [{ on: 'Service canary-without-port-name/cart', message: 'partly' }],
   },
+  works: async ({ kubectl }) => {
+    const pods = 'jsonpath={.items[?(@.ports[0].port==8080)].endpoints[*].targetRef.name}';
+    return (await kubectl(['get', 'endpointslices', '-o', pods])).includes('canary-');
+  },
 });

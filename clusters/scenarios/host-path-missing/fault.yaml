@@ -3,6 +3,7 @@ kind: Deployment
 metadata: { name: backup }
 spec:
   replicas: 1
+  strategy: { type: Recreate }
   selector: { matchLabels: { app: backup } }
   template:
     metadata: { labels: { app: backup } }

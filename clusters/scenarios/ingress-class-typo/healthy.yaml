@@ -23,3 +23,19 @@ metadata: { name: cart }
 spec:
   selector: { app: cart }
   ports: [{ name: http, port: 80, targetPort: 8080 }]
+---
+# The cluster has no ingress controller.
+apiVersion: networking.k8s.io/v1
+kind: IngressClass
+metadata: { name: nginx }
+spec: { controller: example.com/nginx }
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata: { name: shop }
+spec:
+  ingressClassName: nginx
+  rules:
+    - host: shop.example
+      http:
+        paths: [{ path: /cart, pathType: Prefix, backend: { service: { name: cart, port: { number: 80 } } } }]

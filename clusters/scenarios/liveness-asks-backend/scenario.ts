@@ -15,4 +15,9 @@ export default defineScenario({
     await kubectl(['rollout', 'status', 'deployment/stock', '--timeout=120s']);
     await kubectl(['delete', 'pods', '-l', 'app=cart']);
   },
+  works: async ({ kubectl }) => {
+    await kubectl(['exec', 'deployment/cart', '--', 'wget', '-q', '-O-', 'http://stock/']);
+    // The Pod has recovered. A new Pod ends the reports of its restarts.
+    await kubectl(['delete', 'pods', '-l', 'app=cart']);
+  },
 });

@@ -5,4 +5,6 @@ export default defineScenario({
   fails: {
     'network/network-policy-blocks-dns': [{ on: 'NetworkPolicy network-policy-without-dns/cart', message: 'noDns' }],
   },
+  works: ({ kubectl }) =>
+    kubectl(['exec', 'deployment/cart', '--', 'nslookup', '-type=a', 'kubernetes.default.svc.cluster.local']),
 });

@@ -6,4 +6,5 @@ export default defineScenario({
   allow: ['node-access'],
   fault: ({ onNode }) => onNode('worker', 'sysctl -w net.ipv4.ip_forward=0'),
   repair: ({ onNode }) => onNode('worker', 'sysctl -w net.ipv4.ip_forward=1'),
+  works: ({ onNode }) => onNode('worker', 'grep -x 1 /proc/sys/net/ipv4/ip_forward'),
 });

@@ -5,4 +5,9 @@ export default defineScenario({
   fails: {
     'service/selector-matches-no-pods': [{ on: 'Service selector-of-other-program/stock', message: 'otherProgram' }],
   },
+  works: async ({ kubectl }) => {
+    const names = 'jsonpath={.items[*].endpoints[*].targetRef.name}';
+    const pods = await kubectl(['get', 'endpointslices', '-l', 'kubernetes.io/service-name=stock', '-o', names]);
+    return /^stock-\S+$/.test(pods);
+  },
 });

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: { name: data }
-spec: { storageClassName: standrad, accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Mi } } }
+spec: { storageClassName: fast-disk, accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Mi } } }
 ---
 apiVersion: apps/v1
 kind: Deployment
