@@ -13,6 +13,7 @@ import {
   isRolling,
   type Lister,
   type RollingWorkload,
+  replaceLeftBehind,
   revisionsOf,
   undo,
 } from './revisions.ts';
@@ -112,6 +113,8 @@ function ofRevisions(workload: RollingWorkload, problem: Symptom, list: Lister):
   const isOfOtherRevision =
     older.some(({ pods }) => pods.some(pod => problem.pods.includes(pod))) &&
     !current.pods.some(pod => problem.pods.includes(pod));
+  const leftBehind = isOfOtherRevision && touching.length > 0 && replaceLeftBehind(workload, earlier, problem.pods);
+  if (leftBehind) return { change, touchesProblem: true, undo: leftBehind };
   // A revision that has worked for weeks is not the cause of a new problem.
   const touchesProblem =
     touching.length > 0 && !isOfOtherRevision && (revision.isFromReady || cameShortlyBefore(change.at, problem));

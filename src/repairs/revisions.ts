@@ -117,3 +117,21 @@ export function undo(
   ].filter(Boolean);
   return { fix, warning: costs.join(' ') || undefined };
 }
+
+/**
+ * Deletes the failing Pods of an earlier revision that a StatefulSet keeps although its template has been corrected.
+ * Undefined: the controller replaces these Pods by itself, or a partition holds them back.
+ */
+export function replaceLeftBehind(
+  workload: RollingWorkload,
+  earlier: Revision,
+  failing: readonly Pod[],
+): Repair | undefined {
+  if (workload.kind !== 'StatefulSet' || workload.spec?.updateStrategy?.rollingUpdate?.partition) return undefined;
+  const names = earlier.pods.flatMap(pod => (failing.includes(pod) && !isReady(pod) ? pod.metadata.name : []));
+  if (names.length === 0) return undefined;
+  return {
+    fix: command`kubectl delete pod ${names} -n ${workload.metadata.namespace ?? ''}`,
+    warning: `Replaces the failing Pods of revision ${earlier.number}. A StatefulSet does not update a Pod that is not Ready.`,
+  };
+}

@@ -173,6 +173,24 @@ t.test('the undo of a StatefulSet deletes the Pod that blocks', async t => {
     'warning: Replaces the Pods of revision 2.',
     'fix: kubectl rollout undo statefulset/web -n shop --to-revision=1 --context lab && kubectl delete pod web-2 -n shop --context lab',
   ]);
+
+  const revisions = [stored(1, '1', 99), stored(2, '100', 9), stored(3, '2', 2)];
+  const broken = pods.slice(1);
+  t.same(
+    await linesOf([workload('StatefulSet'), ...revisions, ...broken], { fields }),
+    [
+      'changed 2m ago by kubectl-set, revision 2 to 3: requests.cpu 100 to 2',
+      'warning: Replaces the failing Pods of revision 2. A StatefulSet does not update a Pod that is not Ready.',
+      'fix: kubectl delete pod web-2 -n shop --context lab',
+    ],
+    'the template is already corrected',
+  );
+  const heldBack = workload('StatefulSet', {}, { updateStrategy: { rollingUpdate: { partition: 3 } } });
+  t.notMatch(
+    (await linesOf([heldBack, ...revisions, ...broken], { fields })).join(),
+    'fix:',
+    'a partition holds the Pod back',
+  );
 });
 
 const service = (selector: object, metadata = {}) => ({

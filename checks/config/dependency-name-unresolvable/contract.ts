@@ -153,6 +153,7 @@ export default defineContract(check, {
     'CronJob spec.jobTemplate.spec.template.spec.containers[].args.**': noHost,
     'Pod spec.containers[].command.**': noHost,
     'Pod spec.containers[].env': 'a Pod without environment variables has no hostname there',
+    'Deployment spec.template.spec.containers[].env.**': noHost,
     'Pod spec.dnsPolicy': 'by default a Pod with hostNetwork uses the nameserver of its Node',
     'Pod status.**': 'no container has started, so none can have failed to resolve',
   },

@@ -51,8 +51,10 @@ function serviceMeant(
   // A search domain outside the cluster may resolve any short name.
   if (searches.some(domain => !`.${domain}`.endsWith(`.${clusterDomain}`))) return undefined;
   const [name = '', parent, ...more] = labels;
-  // A team that may not list Nodes still learns of a missing Service.
-  if (parent === undefined) return ifSeen(() => get(Node, { name })) ? undefined : { name, namespaces };
+  // A team that may not list Nodes still learns of a missing Service, unless the name is that of the Node of the Pod.
+  const findNode = (): Node | undefined => get(Node, { name });
+  const isNode = (): boolean => (name === spec.nodeName ? findNode() : ifSeen(findNode)) !== undefined;
+  if (parent === undefined) return isNode() ? undefined : { name, namespaces };
   const isNamespace = more.length === 0 && get(Namespace, { name: parent }) !== undefined;
   return isNamespace && !get(Service, { namespace, name: parent }) ? { name, namespaces: [parent] } : undefined;
 }

@@ -15,5 +15,5 @@ spec:
             - name: report
               image: busybox:1.35.0
               imagePullPolicy: IfNotPresent
-              command: [ls, /etc/passwd]
+              command: [ls, /bin]
               resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }
