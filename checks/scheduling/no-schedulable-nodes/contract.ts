@@ -68,6 +68,9 @@ export default defineContract(check, {
         evidence: ['worker-1 cordoned', '0 unscheduled Pods'],
       },
     ],
+    'fail-control-plane-tainted-too': [
+      { on: 'Cluster cluster', message: 'none', fix: 'kubectl taint nodes cp-1 worker-1 maintenance:NoSchedule-' },
+    ],
   },
   options: {
     'fail-ignored-taint-is-no-evidence': { ignoreTaints: ['spot'] },

@@ -30,7 +30,12 @@ export function openNodes(refusing: readonly Refusal[]): Repair | undefined {
   const uncordon = command`kubectl uncordon ${names}`;
   const removals = removalsOf(first);
   if (removals.length === 0) return { fix: uncordon, warning: 'Ends the maintenance of these Nodes.' };
-  const untaint = command`kubectl taint nodes ${names} ${removals}`;
+  // A taint that was set on all Nodes is also removed from the control plane, which keeps its own taint.
+  const isTaintedAlike = (node: Node): boolean => removals.every(removal => removalsOf(node).includes(removal));
+  const controlPlane = refusing.flatMap(({ node }) =>
+    workers.length > 0 && isControlPlaneNode(node) && isTaintedAlike(node) ? node.metadata.name : [],
+  );
+  const untaint = command`kubectl taint nodes ${[...controlPlane, ...names]} ${removals}`;
   return {
     fix: first.spec?.unschedulable ? inOrder(untaint, uncordon) : untaint,
     warning: 'Lets all Pods run on these Nodes.',
