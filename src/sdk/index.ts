@@ -20,6 +20,7 @@ export type { Relation } from '../results/cause.ts';
 export type { Severity } from '../results/severity.ts';
 export { type Duration, formatDuration, parseDuration } from '../text/duration.ts';
 export { plural } from '../text/plural.ts';
+export * from './add-on-repairs.ts';
 export * from './addresses-told.ts';
 export * from './applied.ts';
 export * from './budgets-of-operators.ts';

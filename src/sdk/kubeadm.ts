@@ -20,6 +20,10 @@ function apiServerOf({ list }: PodReader, node?: string): Pod | undefined {
 /** A control plane Node that kubeadm has set up. Undefined: the cluster is not of kubeadm. */
 export const kubeadmNode = (reader: PodReader): string | undefined => apiServerOf(reader)?.spec?.nodeName;
 
+/** The addresses and ports of the API servers that kubeadm has set up: `10.0.0.4:6443`. */
+export const kubeadmEndpoints = ({ list }: PodReader): readonly string[] =>
+  list(Pod, { namespace: 'kube-system' }).flatMap(pod => endpointOf(pod) ?? []);
+
 /** Where a phase of kubeadm runs, and what the phase keeps. */
 export interface PhaseOptions {
   /** The control plane Node whose files the phase writes. Undefined: any control plane Node. */
@@ -72,3 +76,14 @@ export function kubeadmAddon(
     'Resets the Deployment, the Service and the ClusterRole of CoreDNS to those of kubeadm. A Corefile that you changed stays.';
   return fix && { fix, warning: addon === 'coredns' ? ofDns : ofProxy };
 }
+
+/**
+ * Renews a certificate of kubeadm, such as `apiserver` or `scheduler.conf`, or `all`. The names in the certificates stay,
+ * and a copy of /etc/kubernetes stays in /root. The command needs no API server.
+ */
+export const renewCertificates = (node: string, name: string): Command =>
+  onNode(node, command`cp -aT --backup=numbered /etc/kubernetes /root/etc-kubernetes && kubeadm certs renew ${name}`);
+
+/** Stops the containers of static Pods on a Node, such as `kube-scheduler`. The kubelet starts them again. */
+export const restartStaticPods = (node: string, containers: readonly string[]): Command =>
+  onNode(node, command`crictl ps -q --name ${`^(${containers.join('|')})$`} | xargs -r crictl stop`);

@@ -6,6 +6,13 @@ const on = 'Cluster cluster';
 export default defineContract(check, {
   pass: ['pass-lasts', 'pass-short-life', 'pass-accepted'],
   fail: {
+    'fail-kubeadm': [
+      {
+        on: 'Cluster cluster',
+        message: 'endsSoon',
+        fix: 'cp -aT --backup=numbered /etc/kubernetes /root/etc-kubernetes && kubeadm certs renew apiserver',
+      },
+    ],
     'fail-ends-soon': [
       {
         on,

@@ -1,6 +1,7 @@
 import { ApiServerCertificate } from 'kubefault/documents';
-import { Cluster, Service } from 'kubefault/resources';
+import { Cluster, ConfigMap, Pod, Service } from 'kubefault/resources';
 import { canonicalHost, defineCheck } from 'kubefault/sdk';
+import { repairOf } from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -13,6 +14,8 @@ export default defineCheck({
   subject: Cluster,
   reads: [Service],
   documents: [ApiServerCertificate],
+  enriches: [ConfigMap, Pod],
+  keeps: ['ConfigMap kube-system/kubeadm-config data.ClusterConfiguration'],
   messages: {
     otherAddresses: {
       text: 'the API server certificate is not valid for ClusterIP {address}, so Pods get an x509 error',
@@ -20,8 +23,7 @@ export default defineCheck({
       confidence: 'suspected',
     },
   },
-  repair:
-    'test -f FILE && mv --backup=numbered /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key /root/ && kubeadm init phase certs apiserver --config FILE  # on each control plane Node. FILE has the ClusterConfiguration',
+  repair: 'Issue a new certificate for each API server, with all present names and with {address}.',
 
   examine(_, { cannotTell, get, read, report, skip }) {
     const { names } = read(ApiServerCertificate, {});
@@ -31,7 +33,14 @@ export default defineCheck({
     const address = service?.spec?.clusterIP;
     if (!address) return cannotTell('Service default/kubernetes has no ClusterIP');
     if (names.map(canonicalHost).includes(canonicalHost(address))) return;
-    report('otherAddresses', { address }, { related: [{ kind: 'Service', namespace: 'default', name: 'kubernetes' }] });
+    report(
+      'otherAddresses',
+      { address },
+      {
+        related: [{ kind: 'Service', namespace: 'default', name: 'kubernetes' }],
+        repair: reader => repairOf(address, reader),
+      },
+    );
   },
 
   evidence: (_, { read }) => {

@@ -12,14 +12,17 @@ export default defineContract(check, {
       {
         on,
         message: 'refuses',
+        fix: 'kubectl create clusterrolebinding kubelet-api-admin:kubernetes --clusterrole=system:kubelet-api-admin --user=kubernetes',
         text: 'has a kubelet that rejects the API server, so kubectl logs and exec fail: Forbidden (user=kubernetes, verb=get, resource=nodes, subresource=proxy)',
       },
     ],
-    'fail-unauthorized': [{ on, message: 'refuses' }],
+    'fail-unauthorized': [{ on, message: 'refuses', fix: null, look: 'journalctl -u kubelet -n 100 --no-pager' }],
     'fail-certificate': [
       {
         on,
         message: 'untrusted',
+        fix: null,
+        look: 'kubectl get csr --field-selector spec.signerName=kubernetes.io/kubelet-serving',
         text: 'has no kubelet serving certificate that the API server trusts, so kubectl logs and exec fail: error trying to reach service: x509: certificate signed by unknown authority',
       },
     ],

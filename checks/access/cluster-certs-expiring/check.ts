@@ -1,6 +1,7 @@
 import { NodeCertificates } from 'kubefault/documents';
 import { Node } from 'kubefault/resources';
 import { defineCheck, isControlPlaneNode, machineOf, needsPrivilegedPods, whyNoScriptRunsOn } from 'kubefault/sdk';
+import { repairOf } from './repair.ts';
 
 const hour = 3_600_000;
 
@@ -33,8 +34,7 @@ export default defineCheck({
     endsThisWeek: { text: '{file} expires within a week: {ends} ({subject})', severity: 'high', isWarning: true },
     endsSoon: { text: '{file} expires soon: {ends} ({subject})', isWarning: true },
   },
-  repair:
-    'kubeadm certs renew all  # on Node {object.name}, then restart its static Pods; a ca.crt needs a manual rotation',
+  repair: 'Issue a new certificate for {file}, and restart the components that use it. A CA needs a manual rotation.',
 
   examine(node, { cannotTell, older, options, read, report, skip }) {
     if (!isControlPlaneNode(node)) return skip('is not a control plane Node');
@@ -45,14 +45,27 @@ export default defineCheck({
     const certificates = read(NodeCertificates, key);
     if (certificates.needsPrivilegedPods) return skip(needsPrivilegedPods);
     if (certificates.length === 0) return skip('has no certificates in the paths of kubeadm');
+    /** Does a certificate expire within this many milliseconds? */
+    const expires = (ends: string, left: number): boolean => older(new Date(Date.parse(ends) - left).toISOString(), 0);
+    const due = (): readonly string[] =>
+      certificates
+        .filter(({ ends, isAuthority }) => !isAuthority && expires(ends, options.minRemaining))
+        .map(({ file }) => file);
     for (const { file, subject, ends, isAuthority } of certificates) {
-      /** Does the certificate expire within this many milliseconds? */
-      const within = (left: number): boolean => older(new Date(Date.parse(ends) - left).toISOString(), 0);
+      const within = (left: number): boolean => expires(ends, left);
       const remaining = isAuthority ? options.minRemainingCA : options.minRemaining;
       if (!within(remaining)) continue;
       const message = within(24 * hour) ? 'ended' : within(168 * hour) ? 'endsThisWeek' : 'endsSoon';
       const since = new Date(Date.parse(ends) - remaining).toISOString();
-      report(message, { file, ends, subject }, { key: `${file} ${subject}`, since });
+      report(
+        message,
+        { file, ends, subject },
+        {
+          key: `${file} ${subject}`,
+          since,
+          repair: () => (isAuthority ? undefined : repairOf(node.metadata.name, file, due())),
+        },
+      );
     }
   },
 });

@@ -10,17 +10,23 @@ export default defineContract(check, {
       {
         on,
         message: 'ended',
+        fix: "cp -aT --backup=numbered /etc/kubernetes /root/etc-kubernetes && kubeadm certs renew scheduler.conf && crictl ps -q --name '^(kube-scheduler)$' | xargs -r crictl stop",
         text: '/etc/kubernetes/scheduler.conf has expired, or expires within a day: 2025-12-31T12:00:00.000Z (CN=system:kube-scheduler)',
       },
     ],
     'fail-hours-left': [
-      { on, message: 'ended' },
+      {
+        on,
+        message: 'ended',
+        fix: "cp -aT --backup=numbered /etc/kubernetes /root/etc-kubernetes && kubeadm certs renew all && crictl ps -q --name '^(kube-controller-manager|kube-scheduler|kube-apiserver|etcd)$' | xargs -r crictl stop",
+      },
       { on, message: 'endsThisWeek' },
     ],
     'fail-days-left': [
       {
         on,
         message: 'endsThisWeek',
+        fix: "cp -aT --backup=numbered /etc/kubernetes /root/etc-kubernetes && kubeadm certs renew front-proxy-client && crictl ps -q --name '^(kube-apiserver)$' | xargs -r crictl stop",
         text: '/etc/kubernetes/pki/front-proxy-client.crt expires within a week: 2026-01-08T11:00:00.000Z (CN=front-proxy-client)',
       },
     ],
@@ -32,6 +38,7 @@ export default defineContract(check, {
       {
         on,
         message: 'endsSoon',
+        fix: null,
         text: '/etc/kubernetes/pki/etcd/ca.crt expires soon: 2026-12-01T12:00:00.000Z (CN=etcd-ca)',
       },
     ],

@@ -1,5 +1,14 @@
 import { CustomResourceDefinition, EndpointSlice, Namespace, Pod, Service } from 'kubefault/resources';
-import { defineCheck, excerpt, lastWritten, problemOfCaBundle, type Reader, webhookBackend } from 'kubefault/sdk';
+import {
+  command,
+  defineCheck,
+  excerpt,
+  lastWritten,
+  problemOfCaBundle,
+  type Reader,
+  type Repair,
+  webhookBackend,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -21,7 +30,7 @@ export default defineCheck({
       severity: 'low',
     },
   },
-  repair: 'Restart the operator that runs the webhook, or correct the Service and caBundle: kubectl edit {object}',
+  repair: 'Start the operator that runs the webhook, or correct the Service and the caBundle in spec.conversion.',
   causedBy: {
     'service/no-ready-endpoints': 'related',
     'service/selector-matches-no-pods': 'related',
@@ -44,7 +53,11 @@ export default defineCheck({
     const stored = status?.storedVersions ?? [];
     const hasOneVersion = stored.length === 1 && versions.every(({ name, served }) => !served || name === stored[0]);
     const since = found.since ?? lastWritten(metadata, 'spec');
-    const at = { since, related: backend?.related ?? [] };
+    const repair = (): Repair | undefined =>
+      service?.namespace === undefined
+        ? undefined
+        : { look: command`kubectl get services,endpointslices,pods -n ${service.namespace}` };
+    const at = { since, related: backend?.related ?? [], repair };
     report(hasOneVersion ? 'notNeeded' : 'unavailable', { problem: found.problem }, at);
   },
 

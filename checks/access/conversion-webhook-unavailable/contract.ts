@@ -6,7 +6,9 @@ const on = 'CustomResourceDefinition reports.example.com';
 export default defineContract(check, {
   pass: ['pass-ready', 'pass-url', 'pass-other-kind-failed'],
   fail: {
-    'fail-other-version-served': [{ on, message: 'unavailable' }],
+    'fail-other-version-served': [
+      { on, message: 'unavailable', fix: null, look: 'kubectl get services,endpointslices,pods -n shop' },
+    ],
     'fail-no-service': [
       {
         on,

@@ -1,5 +1,5 @@
 import { CertificateSigningRequest, Node } from 'kubefault/resources';
-import { defineCheck, excerpt } from 'kubefault/sdk';
+import { command, defineCheck, describe, excerpt, type Repair } from 'kubefault/sdk';
 import { linesOfRequest, nodeOf, requestsByKubelet, stateOf } from './facts.ts';
 
 const kubelets = ['kubernetes.io/kube-apiserver-client-kubelet', 'kubernetes.io/kubelet-serving'];
@@ -26,7 +26,7 @@ export default defineCheck({
   messages: {
     pending: {
       text: 'is Pending since {since} (requestor {user}, signer {signer})',
-      repair: 'kubectl certificate approve {object.name}  # only if you know the requesting Node',
+      repair: 'If you know the requesting machine, approve the CSR.',
     },
     notIssued: {
       text: 'was Approved at {since}, but no certificate was issued (requestor {user}, signer {signer})',
@@ -36,7 +36,7 @@ export default defineCheck({
     denied: 'was Denied at {since} (requestor {user}, signer {signer}): {words}',
     failed: 'is Failed since {since} (requestor {user}, signer {signer}): {words}',
   },
-  repair: 'kubectl delete csr {object.name}  # first correct the reported cause. The kubelet then creates a new CSR',
+  repair: 'Correct the reported cause. The kubelet then creates a new CSR.',
   causedBy: { [controllerManager]: 'cluster-wide' },
 
   examine(request, { derive, get, options, report, skip }) {
@@ -57,9 +57,17 @@ export default defineCheck({
     const data = { user, signer, since: since ?? 'an unknown time' };
     const isApprovedByOthers = is === 'pending' && signer === 'kubernetes.io/kubelet-serving';
     const at = { since, related: nodeOf(request), notCausedBy: isApprovedByOthers ? [controllerManager] : [] };
-    if (is === 'pending') report(is, data, at);
+    const look = describe(request);
+    const approve = (): Repair => {
+      // Whoever has a bootstrap token can ask for the certificate of any Node.
+      const [node] = nodeOf(request);
+      if (!node || !get(Node, node)) return { look };
+      const warning = `Issues a certificate. Approve only if the CSR has the name and the addresses of Node ${node.name}, and no others.`;
+      return { fix: command`kubectl certificate approve ${request.metadata.name}`, warning, look };
+    };
+    if (is === 'pending') report(is, data, { ...at, repair: approve });
     else if (is === 'approved') report('notIssued', data, at);
-    else report(is, { ...data, words: excerpt(message) }, at);
+    else report(is, { ...data, words: excerpt(message) }, { ...at, repair: () => ({ look }) });
   },
 
   evidence: linesOfRequest,

@@ -11,6 +11,7 @@ export default defineContract(check, {
       {
         on: 'CertificateSigningRequest csr-2',
         message: 'pending',
+        fix: 'kubectl certificate approve csr-2',
         text: 'is Pending since 2026-01-01T11:40:00Z (requestor system:node:worker-1, signer kubernetes.io/kubelet-serving)',
         evidence: ['usages digital signature, server auth', 'Node worker-1: Ready is True'],
       },

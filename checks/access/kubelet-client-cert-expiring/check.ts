@@ -1,6 +1,6 @@
 import { KubeletConfigz, KubeletMetrics } from 'kubefault/documents';
 import { Node } from 'kubefault/resources';
-import { defineCheck, formatDuration, isUnready, isVirtualNode } from 'kubefault/sdk';
+import { command, defineCheck, formatDuration, isUnready, isVirtualNode, type Repair } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -34,7 +34,7 @@ export default defineCheck({
       isWarning: true,
     },
   },
-  repair: 'kubectl get csr  # approve the CSR of the kubelet. If there is no CSR: systemctl restart kubelet',
+  repair: 'If a CSR of the kubelet is Pending, approve the CSR. If the certificate has expired, join the Node again.',
   causedBy: {
     'access/csr-pending': 'same-node',
     'control-plane/controller-manager-inactive': 'cluster-wide',
@@ -54,8 +54,11 @@ export default defineCheck({
     if (seconds === undefined || Number.isNaN(seconds))
       return cannotTell('its kubelet does not report when its client certificate expires');
     const left = seconds * 1000;
-    if (left <= 0) report('expired', {});
+    const repair = (): Repair => ({
+      look: command`kubectl get csr --field-selector spec.signerName=kubernetes.io/kube-apiserver-client-kubelet`,
+    });
+    if (left <= 0) report('expired', {}, { repair });
     else if (left < (rotateCertificates ? options.minRemainingRotating : options.minRemaining))
-      report('expiring', { left: formatDuration(left) });
+      report('expiring', { left: formatDuration(left) }, { repair });
   },
 });

@@ -10,6 +10,8 @@ export default defineContract(check, {
       {
         on,
         message: 'expired',
+        fix: null,
+        look: 'kubectl get csr --field-selector spec.signerName=kubernetes.io/kube-apiserver-client-kubelet',
         text: 'has a kubelet whose client certificate has expired, so the Node will soon be NotReady',
       },
       { on: 'Node worker-2', message: 'expired' },

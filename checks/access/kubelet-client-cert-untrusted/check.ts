@@ -1,6 +1,6 @@
 import { NodeSettings } from 'kubefault/documents';
 import { Node } from 'kubefault/resources';
-import { defineCheck, settingsOfMachine } from 'kubefault/sdk';
+import { command, defineCheck, onNode, settingsOfMachine } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 2,
@@ -18,7 +18,7 @@ export default defineCheck({
     otherAuthority: 'has a kubelet client certificate that the cluster CA did not sign: the issuer is {issuer}',
   },
   repair:
-    'mv --backup=numbered /var/lib/kubelet/pki/kubelet-client-current.pem /root/  # on Node {object.name}. Then join the Node again, so that the kubelet gets a new certificate',
+    'Point kubelet-client-current.pem to an earlier certificate of this Node, or join the Node again. Then restart the kubelet.',
 
   examine(node, { cannotTell, derive, read, report, skip }) {
     const settings = settingsOfMachine(node, { cannotTell, derive, read, skip });
@@ -27,9 +27,10 @@ export default defineCheck({
     if (!certificate) return skip('has no kubelet client certificate in the path of kubeadm');
     const wanted = `system:node:${node.metadata.name}`;
     const { isTrusted, issuer, name, organization } = certificate;
-    if (name !== wanted) report('otherName', { name: name || '(nobody)', wanted });
-    if (organization !== 'system:nodes') report('otherGroup', { organization: organization || '(none)' });
-    if (isTrusted === false) report('otherAuthority', { issuer });
+    const at = { repair: () => ({ look: onNode(node.metadata.name, command`ls -l /var/lib/kubelet/pki`) }) };
+    if (name !== wanted) report('otherName', { name: name || '(nobody)', wanted }, at);
+    if (organization !== 'system:nodes') report('otherGroup', { organization: organization || '(none)' }, at);
+    if (isTrusted === false) report('otherAuthority', { issuer }, at);
     else if (isTrusted === undefined) skip('has no cluster CA certificate in the path of kubeadm');
   },
 });

@@ -10,6 +10,8 @@ export default defineContract(check, {
       {
         on,
         message: 'otherName',
+        fix: null,
+        look: 'ls -l /var/lib/kubelet/pki',
         text: 'has a kubelet client certificate for system:node:cp-2, but the API server expects system:node:cp-1',
       },
     ],

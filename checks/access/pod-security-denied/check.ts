@@ -1,6 +1,7 @@
 import { EventsOf } from 'kubefault/documents';
 import { Job, Namespace, Pod } from 'kubefault/resources';
 import { defineCheck, describeRefused, excerpt, refusedWorkloads, workloads } from 'kubefault/sdk';
+import { repairOf } from './repair.ts';
 
 /** `violates PodSecurity "restricted:latest": allowPrivilegeEscalation != false (...), ...` */
 const violation = /violates PodSecurity "([^"]+)": (.*)/s;
@@ -19,11 +20,11 @@ export default defineCheck({
   options: {
     window: { description: 'Older FailedCreate events are ignored', type: 'string', format: 'duration', default: '1h' },
   },
+  fields: ['securityContext', 'hostNetwork', 'hostPID', 'hostIPC', 'hostPath', 'hostPort'],
   messages: {
     refused: {
       text: 'enforces PodSecurity {standard}, which {pods} violate: {fields}',
-      repair:
-        'kubectl edit {workload} -n {object.name}  # correct the securityContext of the Pod template as the message describes',
+      repair: 'Correct the fields that the message names in the Pod template of {workload}.',
     },
   },
 
@@ -35,7 +36,11 @@ export default defineCheck({
     if (first) {
       const [, standard = '', fields = ''] = violation.exec(first.message) ?? [];
       const { pods, workload, since, related } = describeRefused([first, ...others]);
-      return report('refused', { standard, pods, fields: excerpt(fields, 300), workload }, { since, related });
+      return report(
+        'refused',
+        { standard, pods, fields: excerpt(fields, 300), workload },
+        { since, related, repair: () => repairOf(namespace, refused) },
+      );
     }
     if (unclear.length > 0) cannotTell('a workload may lack Pods, and no recent event reports the reason');
   },

@@ -15,6 +15,13 @@ export default defineContract(check, {
     'pass-empty',
   ],
   fail: {
+    'fail-restricted-later': [
+      {
+        on: 'Namespace shop',
+        message: 'refused',
+        fix: 'kubectl label namespace/shop --overwrite pod-security.kubernetes.io/enforce=baseline pod-security.kubernetes.io/warn=restricted',
+      },
+    ],
     'fail-deployment': [
       {
         on,

@@ -1,6 +1,7 @@
 import { ClusterRole, ClusterRoleBinding, Pod, Role, RoleBinding, ServiceAccount } from 'kubefault/resources';
 import { defineCheck, formatRef, plural, type Ref, toRef } from 'kubefault/sdk';
 import { namedLike, useOf } from './facts.ts';
+import { correctRole, correctSubject } from './repair.ts';
 
 const builtIn: readonly string[] = ['system:*'];
 
@@ -31,17 +32,17 @@ export default defineCheck({
     roleMissing: {
       text: 'grants {role}, which does not exist',
       repair:
-        'kubectl delete {object}  # the binding grants nothing. If a subject needs the role, create the role instead',
+        'The binding grants nothing. If a subject needs the role, create the role again. Otherwise, delete the binding.',
     },
     roleMissingInUse: {
       text: 'grants {role}, which does not exist, to {account}, which is used by {pods}',
       severity: 'medium',
-      repair: 'kubectl create {kind} {name} -n {namespace} --verb=VERBS --resource=RESOURCES',
+      repair: 'Create {role} again from its manifest.',
     },
     subjectsMissing: 'grants {role} only to subjects that do not exist: {accounts}',
     noSubjects: 'grants {role}, but has no subjects',
   },
-  repair: 'kubectl set subject {object} --serviceaccount=NAMESPACE:NAME  # or delete the binding, if it is unused',
+  repair: 'Correct the subjects of the binding. If nobody needs the binding, delete it.',
 
   examine(binding, { get, list, options, report, skip }) {
     const { name, namespace } = binding.metadata;
@@ -55,12 +56,13 @@ export default defineCheck({
         ? []
         : { kind: 'ServiceAccount', namespace: subject.namespace ?? namespace ?? '', name: subject.name ?? '' },
     );
-    const at = { related: accounts };
+    const at = { related: accounts, fields: ['subjects'] };
     if (!(kind === 'ClusterRole' ? get(ClusterRole, ref) : get(Role, ref))) {
       report(
         'roleMissing',
         { role },
         {
+          repair: () => correctRole(binding, { list }),
           *related(reader) {
             yield* accounts;
             yield* useOf(accounts, reader)?.pods.slice(0, 10).map(toRef) ?? [];
@@ -69,10 +71,7 @@ export default defineCheck({
             const use = useOf(accounts, { list });
             if (!use) return undefined;
             const { account, pods } = use;
-            // kubectl ignores the namespace of a ClusterRole.
-            const namespace = ref.namespace ?? account.namespace ?? '';
-            const missing = { kind: ref.kind.toLowerCase(), name: granted, namespace };
-            const data = { ...missing, role, account: formatRef(account), pods: plural(pods.length, 'Pod') };
+            const data = { role, account: formatRef(account), pods: plural(pods.length, 'Pod') };
             return ['roleMissingInUse', data];
           },
         },
@@ -81,7 +80,11 @@ export default defineCheck({
     if (!options.checkSubjects) return;
     if (subjects.length === 0) report('noSubjects', { role }, at);
     else if (accounts.length === subjects.length && !accounts.some(account => get(ServiceAccount, account)))
-      report('subjectsMissing', { role, accounts: accounts.map(formatRef).join(', ') }, at);
+      report(
+        'subjectsMissing',
+        { role, accounts: accounts.map(formatRef).join(', ') },
+        { ...at, repair: () => correctSubject(binding, { list }) },
+      );
   },
 
   evidence: ({ subjects = [] }) =>

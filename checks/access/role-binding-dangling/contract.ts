@@ -14,6 +14,13 @@ export default defineContract(check, {
     'pass-subjects-not-checked',
   ],
   fail: {
+    'fail-subject-misspelt': [
+      {
+        on: 'RoleBinding shop/cart',
+        message: 'subjectsMissing',
+        fix: 'kubectl patch rolebinding/cart -n shop --type=json -p \'[{"op":"replace","path":"/subjects/0/name","value":"cart"}]\'',
+      },
+    ],
     'fail-role-missing': [
       {
         on,
@@ -29,11 +36,18 @@ export default defineContract(check, {
       { on: clusterWide, message: 'subjectsMissing' },
     ],
     'fail-role-of-another-namespace': [{ on, message: 'roleMissing' }],
-    'fail-cluster-role-meant': [{ on, message: 'roleMissing' }],
+    'fail-cluster-role-meant': [
+      {
+        on,
+        message: 'roleMissing',
+        fix: 'kubectl get rolebinding/cart -n shop -o json | kubectl patch --local -f - -p \'{"roleRef":{"kind":"ClusterRole","name":"cart"}}\' -o json | kubectl replace --force -f -',
+      },
+    ],
     'fail-role-missing-in-use': [
       {
         on,
         message: 'roleMissingInUse',
+        fix: null,
         text: 'grants Role shop/cart, which does not exist, to ServiceAccount shop/cart, which is used by 1 Pod',
       },
     ],

@@ -1,6 +1,7 @@
 import { PodLog, PodLogSample } from 'kubefault/documents';
 import { Pod } from 'kubefault/resources';
 import { complaintsIn, containersWithoutState, defineCheck, searchedLogs } from 'kubefault/sdk';
+import { allow } from './repair.ts';
 
 /** The Forbidden error that an API server returns to a ServiceAccount (k8s.io/apiserver, responsewriters/errors.go). */
 const refusal =
@@ -8,6 +9,9 @@ const refusal =
 
 /** The parts of a Forbidden error. Null: the line has no such error. Each level of JSON adds backslashes before a quote. */
 const refusalIn = (text: string): RegExpExecArray | null => refusal.exec(text.replace(/\\+"/g, '"'));
+
+/** The Secret that a Forbidden error names. */
+const secretIn = (text: string): string | undefined => /\bsecrets \\*"([a-z0-9.-]+)\\*" is forbidden/.exec(text)?.[1];
 
 export default defineCheck({
   version: 2,
@@ -19,9 +23,9 @@ export default defineCheck({
   subject: Pod,
   ignores: ['finished', 'being-deleted'],
   documents: [PodLog, PodLogSample],
+  fields: ['serviceAccountName'],
   messages: { forbidden: 'gets Forbidden: ServiceAccount {account} cannot {verb} {resource} {where}' },
-  repair:
-    'Allow {verb} on {resource} in a role, and bind the role to ServiceAccount {account}: kubectl create rolebinding --help',
+  repair: 'If the program needs this permission, allow {verb} on {resource} in a role of ServiceAccount {account}.',
   causedBy: { 'access/role-binding-dangling': 'related', 'access/system-rbac-missing': 'related' },
 
   examine(pod, { cannotTell, derive, older, read, report }) {
@@ -40,7 +44,16 @@ export default defineCheck({
         if (known.has(key)) continue;
         known.add(key);
         const related = [{ kind: 'ServiceAccount', namespace, name: account }];
-        report('forbidden', { verb, resource, where, account: `${namespace}/${account}` }, { key, since: at, related });
+        report(
+          'forbidden',
+          { verb, resource, where, account: `${namespace}/${account}` },
+          {
+            key,
+            since: at,
+            related,
+            repair: () => allow({ verb, group, resource: name, name: secretIn(text) }, where, namespace, account),
+          },
+        );
       }
     if (containersWithoutState(pod).length > 0) cannotTell('the state of a container is not reported');
   },

@@ -1,7 +1,8 @@
 import { EventsOf } from 'kubefault/documents';
-import { CronJob, Job, Pod, ServiceAccount } from 'kubefault/resources';
+import { ClusterRoleBinding, CronJob, Job, Pod, RoleBinding, ServiceAccount } from 'kubefault/resources';
 import { defineCheck, linesOfRefusals, podCounts, podSpecOf, wantsPods, workloads } from 'kubefault/sdk';
 import { involved } from './facts.ts';
+import { repairOf } from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -13,11 +14,12 @@ export default defineCheck({
   subject: [...workloads, Job, CronJob],
   ignores: ['being-deleted'],
   reads: [ServiceAccount],
-  enriches: [Pod, EventsOf],
+  enriches: [Pod, EventsOf, RoleBinding, ClusterRoleBinding],
   grace: '1m',
   since: { written: 'spec' },
+  fields: ['serviceAccountName', 'serviceAccount'],
   messages: { missing: 'uses ServiceAccount {account}, which does not exist' },
-  repair: 'kubectl create serviceaccount {account} -n {object.namespace}  # then bind the roles that the Pods need',
+  repair: 'Create ServiceAccount {account} from its manifest, with the annotations and the roles that the Pods need.',
   causedBy: {
     'control-plane/namespace-stuck-terminating': 'same-namespace',
     'control-plane/controller-manager-inactive': 'cluster-wide',
@@ -36,7 +38,12 @@ export default defineCheck({
     report(
       'missing',
       { account },
-      { key: account, notCausedBy, related: reader => involved(workload, account, reader) },
+      {
+        key: account,
+        notCausedBy,
+        related: reader => involved(workload, account, reader),
+        repair: reader => repairOf(workload, account, reader),
+      },
     );
   },
 

@@ -6,6 +6,16 @@ const missing = (on: string) => [{ on, message: 'missing' }] as const;
 export default defineContract(check, {
   pass: ['pass-exists', 'pass-default', 'pass-other-workloads'],
   fail: {
+    'fail-binding-remains': [
+      { on: 'Deployment shop/cart', message: 'missing', fix: 'kubectl create serviceaccount cart -n shop' },
+    ],
+    'fail-misspelt': [
+      {
+        on: 'Deployment shop/cart',
+        message: 'missing',
+        fix: 'kubectl patch deployment/cart -n shop -p \'{"spec":{"template":{"spec":{"serviceAccountName":"carts","serviceAccount":"carts"}}}}\'',
+      },
+    ],
     'fail-deployment': [
       {
         on: 'Deployment shop/cart',

@@ -11,6 +11,7 @@ import {
 } from 'kubefault/resources';
 import { defineCheck, parseVersion, podSpecOf, toRef, versionOfImage } from 'kubefault/sdk';
 import { authorization, components, lackingPermissions, needsOf } from './facts.ts';
+import { repairOf } from './repair.ts';
 
 const apiServers = { namespace: 'kube-system', labels: { matchLabels: { component: 'kube-apiserver' } } };
 
@@ -44,8 +45,7 @@ export default defineCheck({
       confidence: 'suspected',
     },
   },
-  repair:
-    'kubectl auth reconcile -f FILE  # roles of the installed version; the API server restores its own when it starts',
+  repair: 'Restore the role and its binding. The API server restores its own roles when it starts.',
   causedBy: { 'access/role-binding-dangling': 'related' },
 
   examine(role, { absent, get, list, options, report, skip }) {
@@ -74,7 +74,7 @@ export default defineCheck({
     );
     const more = lacking.length > 4 ? `; and ${lacking.length - 4} more` : '';
     const data = { identity: user, lacks: `${lacking.slice(0, 4).join('; ')}${more}` };
-    const at = { related: [...bindings, ...own.slice(0, 10)].map(toRef) };
+    const at = { related: [...bindings, ...own.slice(0, 10)].map(toRef), repair: repairOf(name, component, lacking) };
     if (decidedBy === 'rbac') report(role ? 'reduced' : 'absent', data, at);
     else report(role ? 'probablyReduced' : 'probablyAbsent', data, at);
   },

@@ -17,10 +17,18 @@ export default defineContract(check, {
     'pass-other-permissions',
   ],
   fail: {
+    'fail-coredns-role-of-kubeadm-absent': [
+      {
+        on: 'ClusterRole system:coredns',
+        message: 'absent',
+        fix: 'kubectl --kubeconfig /etc/kubernetes/admin.conf get configmap kubeadm-config -n kube-system -o \'go-template={{.data.ClusterConfiguration}}{{"\\n---\\n"}}{"apiVersion":"kubeadm.k8s.io/v1beta4","kind":"InitConfiguration","localAPIEndpoint":{"advertiseAddress":"10.0.0.10","bindPort":6443},"nodeRegistration":{"name":"cp-2"}}\' | kubeadm init phase addon coredns --config /dev/stdin',
+      },
+    ],
     'fail-coredns-without-slices': [
       {
         on: 'ClusterRole system:coredns',
         message: 'reduced',
+        fix: 'kubectl patch clusterrole/system:coredns --type=json -p \'[{"op":"add","path":"/rules/-","value":{"apiGroups":["discovery.k8s.io"],"resources":["endpointslices"],"verbs":["list","watch"]}}]\'',
         text: 'does not grant enough: system:serviceaccount:kube-system:coredns is forbidden to list,watch endpointslices.discovery.k8s.io',
         evidence: ['bound by system:coredns to ServiceAccount coredns'],
       },
@@ -47,16 +55,29 @@ export default defineContract(check, {
       },
     ],
     'fail-workload-without-account': [{ on: coredns, message: 'probablyAbsent' }],
-    'fail-binding-to-other-namespace': [{ on: coredns, message: 'reduced' }],
+    'fail-binding-to-other-namespace': [
+      {
+        on: coredns,
+        message: 'reduced',
+        fix: 'kubectl set subject clusterrolebinding/system:coredns --serviceaccount=kube-system:coredns',
+      },
+    ],
     'fail-subjects-null': [
       {
         on: 'ClusterRole system:node-proxier',
         message: 'reduced',
+        fix: 'kubectl set subject clusterrolebinding/kubeadm:node-proxier --serviceaccount=kube-system:kube-proxy',
         text: 'does not grant enough: system:serviceaccount:kube-system:kube-proxy is forbidden to list,watch services; list,watch endpointslices.discovery.k8s.io; get,list,watch nodes',
       },
     ],
     'fail-list-limited-to-names': [{ on: coredns, message: 'reduced', text: `does not grant enough: ${noSlices}` }],
-    'fail-granted-in-a-namespace': [{ on: coredns, message: 'reduced' }],
+    'fail-granted-in-a-namespace': [
+      {
+        on: coredns,
+        message: 'reduced',
+        fix: 'kubectl create clusterrolebinding system:coredns --clusterrole=system:coredns --serviceaccount=kube-system:coredns',
+      },
+    ],
     'fail-webhook-may-allow': [
       {
         on: coredns,
@@ -73,7 +94,10 @@ export default defineContract(check, {
       },
     ],
     'fail-roles-alone': [
-      { on: scheduler, message: 'probablyReduced' },
+      {
+        on: scheduler,
+        message: 'probablyReduced',
+      },
       { on: 'ClusterRole system:kube-controller-manager', message: 'probablyReduced' },
     ],
     'fail-binding-verb-missing': [

@@ -1,11 +1,13 @@
 import { EventsOf } from 'kubefault/documents';
-import { Pod } from 'kubefault/resources';
+import { Pod, ServiceAccount } from 'kubefault/resources';
 import {
+  command,
   containerStatuses,
   defineCheck,
   isSetUp,
   keyedReferences,
   perTemplate,
+  type Repair,
   startFailures,
   toRef,
 } from 'kubefault/sdk';
@@ -19,6 +21,17 @@ const legacyTokensIn = perTemplate(spec => {
   return [...new Set(names)].filter(name => legacyToken.test(name));
 });
 
+/** Creates a Secret that the controller manager fills with a token of the ServiceAccount. */
+function tokenFor(account: ServiceAccount | undefined, secret: string): Repair | undefined {
+  if (!account) return undefined;
+  const { name, namespace = '' } = account.metadata;
+  const draft = command`kubectl create secret generic ${secret} -n ${namespace} --type=kubernetes.io/service-account-token --dry-run=client -o json`;
+  return {
+    fix: command`${draft} | kubectl annotate --local -f - kubernetes.io/service-account.name=${name} -o json | kubectl create -f -`,
+    warning: 'Creates a token that never expires. The projected token that each Pod gets is safer.',
+  };
+}
+
 export default defineCheck({
   version: 1,
   title: 'No Pod waits for a legacy ServiceAccount token Secret',
@@ -30,12 +43,14 @@ export default defineCheck({
   subject: Pod,
   ignores: ['finished', 'being-deleted'],
   documents: [EventsOf],
+  enriches: [ServiceAccount],
   since: { condition: 'ContainersReady' },
+  fields: ['secretKeyRef', 'secretRef', 'secret'],
   messages: {
     missing:
       'needs Secret {secret}, which is not found: Kubernetes no longer creates a token Secret for ServiceAccount {account}',
   },
-  repair: 'kubectl edit {object}  # remove the reference to the Secret: each Pod gets a projected token',
+  repair: 'Remove the reference to the Secret, and let the program read the projected token that each Pod gets.',
 
   examine(pod, { cannotTell, older, read, report, skip }) {
     const { creationTimestamp: since, namespace } = pod.metadata;
@@ -51,7 +66,15 @@ export default defineCheck({
     for (const secret of missing) {
       const account = legacyToken.exec(secret)?.[1] ?? '';
       const related = [{ kind: 'ServiceAccount', namespace, name: account }];
-      report('missing', { secret, account }, { key: secret, related });
+      report(
+        'missing',
+        { secret, account },
+        {
+          key: secret,
+          related,
+          repair: ({ get }) => tokenFor(get(ServiceAccount, { namespace, name: account }), secret),
+        },
+      );
     }
     if (missing.length === 0 && !isSetUp(pod))
       cannotTell('has not started, and no event names the Secret', since ? { since, grace: '3m' } : undefined);

@@ -6,6 +6,13 @@ const on = 'Pod shop/cart-1';
 export default defineContract(check, {
   pass: ['pass-running', 'pass-image-missing'],
   fail: {
+    'fail-account-exists': [
+      {
+        on: 'Pod shop/cart-1',
+        message: 'missing',
+        fix: 'kubectl create secret generic calico-token-n4wwv -n shop --type=kubernetes.io/service-account-token --dry-run=client -o json | kubectl annotate --local -f - kubernetes.io/service-account.name=calico -o json | kubectl create -f -',
+      },
+    ],
     'fail-volume': [
       {
         on,

@@ -1,6 +1,16 @@
 import { ProbeLookup, ProbePlaces } from 'kubefault/documents';
 import { Node, Pod } from 'kubefault/resources';
-import { clusterDns, defineCheck, placeOn, prefetch, toRef } from 'kubefault/sdk';
+import {
+  clusterDns,
+  command,
+  defineCheck,
+  formatLabels,
+  placeOn,
+  prefetch,
+  type Repair,
+  restartProxyPod,
+  toRef,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -18,16 +28,16 @@ export default defineCheck({
   messages: {
     serviceFails: {
       text: 'has Pods that cannot resolve {name} ({reason}), although the DNS Pods answer at their Pod IPs',
-      repair:
-        'kubectl get pods -n kube-system -l k8s-app=kube-proxy --field-selector spec.nodeName={object.name}  # restart this Pod',
+      repair: 'Restart kube-proxy on Node {object.name}.',
     },
     noAnswer: {
       text: 'has Pods that cannot resolve {name} ({reason}), and {failing} of {asked} DNS Pods do not answer at their Pod IPs either',
-      repair: 'kubectl get pods -n {namespace} -o wide  # find out why the DNS Pods do not answer Pods on this Node',
+      repair:
+        'Find out what drops port 53 between the Pods of Node {object.name} and the DNS Pods: a firewall, a NetworkPolicy, or the CNI plugin.',
     },
     noDnsPod: {
       text: 'has Pods that cannot resolve {name} ({reason}), and no DNS Pod is Ready',
-      repair: 'kubectl get pods -n {namespace}  # find out why no DNS Pod is Ready',
+      repair: 'Find out why no DNS Pod is Ready.',
     },
     shortName: {
       text: 'has Pods that can resolve {name}, but not the short name kubernetes.default ({reason})',
@@ -67,9 +77,20 @@ export default defineCheck({
     prefetch(read, ProbeLookup, direct);
     const failing = direct.filter(key => read(ProbeLookup, key).failures.length > options.maxFailures);
     const related = pods.flatMap(pod => [toRef(pod), { kind: 'Node', name: pod.spec?.nodeName ?? '' }]);
-    const { namespace } = settings.dns;
-    if (direct.length === 0) report('noDnsPod', { name, reason, namespace });
-    else if (failing.length === 0) report('serviceFails', { name, reason }, { related });
-    else report('noAnswer', { name, reason, namespace, failing: failing.length, asked: direct.length }, { related });
+    const { namespace, labels } = settings.dns;
+    const repair = (): Repair => ({
+      look: command`kubectl get pods -n ${namespace} -l ${formatLabels(labels)} -o wide`,
+    });
+    const restartProxy = (): Repair | undefined => {
+      const [proxy] = list(Pod, {
+        namespace: 'kube-system',
+        node: from,
+        labels: { matchLabels: { 'k8s-app': 'kube-proxy' } },
+      });
+      return proxy && restartProxyPod(proxy);
+    };
+    if (direct.length === 0) report('noDnsPod', { name, reason }, { repair });
+    else if (failing.length === 0) report('serviceFails', { name, reason }, { related, repair: restartProxy });
+    else report('noAnswer', { name, reason, failing: failing.length, asked: direct.length }, { related, repair });
   },
 });

@@ -6,6 +6,9 @@ const on = 'Node worker-1';
 export default defineContract(check, {
   pass: ['pass-answered', 'pass-one-lost'],
   fail: {
+    'fail-service-with-proxy': [
+      { on: 'Node worker-1', message: 'serviceFails', fix: 'kubectl delete pod/kube-proxy-x -n kube-system' },
+    ],
     'fail-service': [
       {
         on,
@@ -17,6 +20,8 @@ export default defineContract(check, {
       {
         on,
         message: 'noAnswer',
+        fix: null,
+        look: 'kubectl get pods -n kube-system -l k8s-app=kube-dns -o wide',
         text: 'has Pods that cannot resolve kubernetes.default.svc.cluster.local (no answer), and 1 of 1 DNS Pods do not answer at their Pod IPs either',
       },
     ],

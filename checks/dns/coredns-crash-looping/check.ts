@@ -1,6 +1,16 @@
 import { PodLog } from 'kubefault/documents';
 import { Pod, Service } from 'kubefault/resources';
-import { containersWithoutState, defineCheck, findClusterDns, isFinished, lastLogLines, plural } from 'kubefault/sdk';
+import {
+  containerStatuses,
+  containersWithoutState,
+  defineCheck,
+  describe,
+  findClusterDns,
+  isFinished,
+  lastLogLines,
+  plural,
+  showLog,
+} from 'kubefault/sdk';
 import { crashesOf } from './facts.ts';
 
 export default defineCheck({
@@ -19,6 +29,7 @@ export default defineCheck({
     maxRestarts: { description: 'Number of restarts that is still normal', type: 'integer', minimum: 0, default: 3 },
     window: { description: 'An older restart does not count', type: 'string', format: 'duration', default: '30m' },
   },
+  fields: ['containers', 'volumes', 'securityContext', 'serviceAccountName', 'dnsPolicy', 'dnsConfig', 'hostNetwork'],
   messages: {
     crashes: 'keeps crashing: {problem}',
     crashesNoneReady: {
@@ -27,7 +38,7 @@ export default defineCheck({
       severity: 'critical',
     },
   },
-  repair: 'kubectl edit configmap coredns -n {object.namespace}  # correct the error in the log of the Pod',
+  repair: 'Correct the error in the log of the Pod. Most errors are in the Corefile.',
   causedBy: {
     'dns/coredns-loop-detected': 'same-pod',
     'dns/corefile-invalid': 'reference',
@@ -43,8 +54,20 @@ export default defineCheck({
     const crashes = crashesOf(pod, options.maxRestarts, time => !older(time, options.window));
     if (crashes === 'unknown') return cannotTell('the time of the last restart of a container is not reported');
     const hasHealthyPeer = (): boolean => dns.ready().length > 0;
+    const isRunning = (container: string): boolean =>
+      containerStatuses(pod).some(({ name, state }) => name === container && state?.running);
     for (const { key, problem, since } of crashes)
-      report('crashes', { problem }, { key, since, recurs: true, hasHealthyPeer });
+      report(
+        'crashes',
+        { problem },
+        {
+          key,
+          since,
+          recurs: true,
+          hasHealthyPeer,
+          repair: () => ({ look: key ? showLog(pod, key, isRunning(key)) : describe(pod) }),
+        },
+      );
     if (pod.status?.phase === undefined) return cannotTell('its phase is not reported');
     if (containersWithoutState(pod).length > 0) cannotTell('the state of a container is not reported');
   },

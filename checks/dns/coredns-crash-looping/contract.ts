@@ -17,6 +17,8 @@ export default defineContract(check, {
       {
         on,
         message: 'crashes',
+        fix: null,
+        look: 'kubectl logs pod/coredns-1 -n kube-system -c coredns --tail=50',
         text: 'keeps crashing: container coredns is in CrashLoopBackOff after 6 restarts, last exit code 1',
         evidence: [
           'on Node worker-1; 2 Pods with its labels on worker-1, worker-2',
@@ -36,11 +38,21 @@ export default defineContract(check, {
       {
         on,
         message: 'crashes',
+        fix: null,
+        look: 'kubectl logs pod/coredns-1 -n kube-system -c coredns --tail=50 --previous',
         text: 'keeps crashing: container coredns has restarted 4 times, most recently at 2026-01-01T11:31:00Z with exit code 137',
       },
     ],
     'fail-just-ended-again': [{ on, message: 'crashes' }],
-    'fail-failed': [{ on, message: 'crashes', text: 'keeps crashing: the Pod is in phase Failed' }],
+    'fail-failed': [
+      {
+        on,
+        message: 'crashes',
+        fix: null,
+        look: 'kubectl describe pod/coredns-1 -n kube-system',
+        text: 'keeps crashing: the Pod is in phase Failed',
+      },
+    ],
     'fail-fewer-restarts-allowed': [{ on, message: 'crashes' }],
     'fail-other-labels': [{ on: 'Pod openshift-dns/coredns-1', message: 'crashesNoneReady' }],
     'fail-openshift': [{ on: 'Pod openshift-dns/coredns-1', message: 'crashesNoneReady' }],

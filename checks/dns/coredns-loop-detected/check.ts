@@ -2,6 +2,7 @@ import { KubeletConfigz, PodLog } from 'kubefault/documents';
 import { ConfigMap, Pod, Service } from 'kubefault/resources';
 import { defineCheck, findClusterDns, isReady } from 'kubefault/sdk';
 import { loopIn } from './facts.ts';
+import { repairOf } from './repair.ts';
 
 const corefile = { namespace: 'kube-system', name: 'coredns' } as const;
 
@@ -21,6 +22,7 @@ export default defineCheck({
   documents: [PodLog],
   enriches: [ConfigMap, KubeletConfigz],
   keeps: ['ConfigMap kube-system/coredns data.Corefile'],
+  fields: ['dnsPolicy', 'dnsConfig'],
   messages: {
     looped: 'container {container} exited because of a DNS forwarding loop: {line}',
     loopedNoneReady: {
@@ -29,7 +31,7 @@ export default defineCheck({
       severity: 'critical',
     },
   },
-  repair: 'kubectl edit configmap coredns -n kube-system  # put the IP address of a real nameserver after "forward ."',
+  repair: 'Let the Corefile, or resolvConf of the kubelet, name a nameserver that does not forward to cluster DNS.',
   causedBy: { 'dns/node-resolv-conf-loopback': 'same-node' },
 
   examine(pod, { cannotTell, derive, list, older, read, report, settings, skip }) {
@@ -55,7 +57,11 @@ export default defineCheck({
       if (loop) {
         const related = pod.spec?.nodeName ? [{ kind: 'Node', name: pod.spec.nodeName }] : [];
         const hasHealthyPeer = (): boolean => dns.ready().length > 0;
-        report('looped', { container, line: loop.line }, { key: container, since: loop.at, related, hasHealthyPeer });
+        report(
+          'looped',
+          { container, line: loop.line },
+          { key: container, since: loop.at, related, hasHealthyPeer, repair: reader => repairOf(pod, reader) },
+        );
       } else if (started !== undefined && !runsFor(detection)) {
         const reason = 'has just started, and the loop plugin tests for a loop for 30 seconds';
         cannotTell(reason, { since: started, grace: detection });

@@ -15,6 +15,20 @@ export default defineContract(check, {
     'pass-exited-while-ready',
   ],
   fail: {
+    'fail-forwards-to-loopback': [
+      {
+        on: 'Deployment kube-system/coredns',
+        message: 'loopedNoneReady',
+        fix: "kubectl get configmap/coredns -n kube-system -o json | sed 's|forward \\. 127\\.0\\.0\\.1 192\\.0\\.2\\.53|forward . 192.0.2.53|' | kubectl replace -f - && kubectl rollout restart deployment/coredns -n kube-system",
+      },
+    ],
+    'fail-uses-cluster-dns': [
+      {
+        on: 'Deployment kube-system/coredns',
+        message: 'loopedNoneReady',
+        fix: 'kubectl patch deployment/coredns -n kube-system -p \'{"spec":{"template":{"spec":{"dnsPolicy":"Default"}}}}\'',
+      },
+    ],
     'fail-crash-looping': [
       {
         on: pod,
@@ -30,6 +44,7 @@ export default defineContract(check, {
       {
         on: 'Deployment kube-system/coredns',
         message: 'loopedNoneReady',
+        fix: "kubectl get configmap/coredns -n kube-system -o json | sed 's|forward \\. /etc/resolv\\.conf|forward . '<NAMESERVER>'|' | kubectl replace -f - && kubectl rollout restart deployment/coredns -n kube-system",
         text: 'container coredns exited because of a DNS forwarding loop, and no cluster DNS Pod is Ready: Loop (127.0.0.1:54114 -> :53) detected for zone "."',
         evidence: [
           'on Node cp-1, dnsPolicy Default',

@@ -1,5 +1,5 @@
 import { DaemonSet, Deployment, Pod, Service } from 'kubefault/resources';
-import { defineCheck, findClusterDns, parseQuantity, plural } from 'kubefault/sdk';
+import { defineCheck, findClusterDns, parseQuantity, plural, setResource } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -21,10 +21,11 @@ export default defineCheck({
     },
     headroom: { description: 'Safety factor for the estimate', type: 'number', minimum: 1, default: 1.2 },
   },
+  fields: ['limits.memory'],
   messages: {
     undersized: 'container {container} has memory limit {limit}, but {pods} and {services} need about {wanted}',
   },
-  repair: 'kubectl set resources {object} -c {container} --limits=memory={wanted}',
+  repair: 'Raise the memory limit of container {container} above {wanted}.',
 
   examine(workload, { cannotTell, derive, list, options, report, settings, skip }) {
     const containers = workload.spec?.template?.spec?.containers ?? [];
@@ -45,6 +46,12 @@ export default defineCheck({
     const wanted = parseQuantity(`${megabytes}M`) ?? 0n;
     if (amount >= wanted) return;
     const data = { pods: plural(pods, 'Pod'), services: plural(services, 'Service'), wanted: `${megabytes}M` };
-    report('undersized', { container: container.name ?? '', limit, ...data });
+    // kubeadm and most other installers set 170Mi. A large cluster gets room to grow.
+    const roomy = Math.max(170, Math.ceil(1.25 * megabytes));
+    report(
+      'undersized',
+      { container: container.name ?? '', limit, ...data },
+      { repair: () => setResource(workload, container.name ?? '', 'memory', { limit: `${roomy}Mi` }) },
+    );
   },
 });

@@ -10,6 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'undersized',
+        fix: 'kubectl set resources deployment/coredns -n kube-system -c coredns --limits=memory=170Mi',
         text: 'container coredns has memory limit 40Mi, but 0 Pods and 0 Services need about 65M',
       },
     ],

@@ -1,6 +1,6 @@
 import { PodLog } from 'kubefault/documents';
 import { Pod, Service } from 'kubefault/resources';
-import { containersWithoutState, defineCheck, excerpt, findClusterDns, isReady } from 'kubefault/sdk';
+import { containersWithoutState, defineCheck, excerpt, findClusterDns, isReady, showLog } from 'kubefault/sdk';
 
 /** CoreDNS repeats this line at each readiness probe until the `kubernetes` plugin has synced. */
 const waiting = /plugin\/ready: (?:Plugins not ready|Still waiting on): .*kubernetes/;
@@ -24,6 +24,7 @@ export default defineCheck({
   reads: [Service],
   documents: [PodLog],
   grace: '1m',
+  fields: ['serviceAccountName', 'automountServiceAccountToken', 'container.image', 'container.env'],
   messages: {
     waits: 'cannot sync Services from the Kubernetes API, and is not Ready: {reason}',
     waitsNoneReady: {
@@ -33,7 +34,7 @@ export default defineCheck({
     },
   },
   repair:
-    'kubectl edit clusterrole system:coredns  # if Forbidden, allow list and watch. Otherwise, repair the Pod network',
+    'If the reason is Forbidden, allow list and watch in ClusterRole system:coredns. Otherwise, repair the path from Pods to the API server.',
   causedBy: {
     'access/system-rbac-missing': 'related',
     'dns/resources-missing': 'related',
@@ -63,6 +64,7 @@ export default defineCheck({
         { reason: excerpt(reason ?? 'its log reports no reason') },
         {
           key: container,
+          repair: () => ({ look: showLog(pod, container) }),
           since: state.running.startedAt,
           related: [{ kind: 'ClusterRole', name: 'system:coredns' }],
           hasHealthyPeer: () => dns.ready().length > 0,

@@ -10,6 +10,8 @@ export default defineContract(check, {
       {
         on,
         message: 'waits',
+        fix: null,
+        look: 'kubectl logs pod/coredns-1 -n kube-system -c coredns --tail=50',
         text: 'cannot sync Services from the Kubernetes API, and is not Ready: endpointslices.discovery.k8s.io is forbidden: User "system:serviceaccount:kube-system:coredns" cannot list resource "endpointslices"',
       },
     ],

@@ -1,6 +1,6 @@
 import { EventsOf } from 'kubefault/documents';
 import { Node, Pod, Service } from 'kubefault/resources';
-import { condition, defineCheck, eventTime, excerpt, findClusterDns, toRef } from 'kubefault/sdk';
+import { condition, defineCheck, describe, eventTime, excerpt, findClusterDns, toRef } from 'kubefault/sdk';
 import { pendingReason, relatedNodes } from './facts.ts';
 
 const relevantReasons = new Set(['FailedScheduling', 'FailedCreatePodSandBox', 'NetworkNotReady', 'FailedMount']);
@@ -53,6 +53,10 @@ export default defineCheck({
       { problem },
       {
         since,
+        repair: () => ({ look: describe(pod) }),
+        fields: name
+          ? ['image', 'volumes', 'nodeName']
+          : ['requests', 'nodeSelector', 'affinity', 'tolerations', 'topologySpreadConstraints', 'schedulerName'],
         notCausedBy: name ? ['scheduling/no-schedulable-nodes', 'control-plane/scheduler-inactive'] : [],
         related: reader => relatedNodes(pod, reader),
         instead: () => (name ? ['pending', { problem: pendingReason(pod, get(Node, { name })) }] : undefined),

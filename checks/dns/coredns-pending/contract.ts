@@ -10,6 +10,8 @@ export default defineContract(check, {
       {
         on,
         message: 'pendingNoneReady',
+        fix: null,
+        look: 'kubectl describe pod/coredns-1 -n kube-system',
         text: 'is Pending, and no cluster DNS Pod is Ready: the Pod is unschedulable: 0/2 nodes are available: 2 node(s) had untolerated taint(s). no new claims to deallocate, preemption: 0/2 nodes are available.',
       },
     ],

@@ -9,6 +9,7 @@ import {
   isFinished,
   isReady,
 } from 'kubefault/sdk';
+import { repairOf } from './repair.ts';
 
 /**
  * Matches the line in which the container runtime or CoreDNS reports that the kernel denied the binary or the port:
@@ -29,6 +30,7 @@ export default defineCheck({
   ignores: ['being-deleted'],
   reads: [Service],
   documents: [PodLog],
+  fields: ['securityContext', 'container.image'],
   messages: {
     denied: 'container {container} is not permitted to start: {line}',
     deniedNoneReady: {
@@ -37,8 +39,7 @@ export default defineCheck({
       severity: 'critical',
     },
   },
-  repair:
-    'kubectl edit deployment coredns -n {object.namespace}  # add NET_BIND_SERVICE to securityContext.capabilities.add',
+  repair: 'Check the securityContext of the container, and the log of SELinux or AppArmor on the Node.',
 
   examine(pod, { cannotTell, derive, list, read, report, settings, skip }) {
     const dns = findClusterDns(settings, { derive, list });
@@ -52,7 +53,13 @@ export default defineCheck({
       const end = state?.terminated ?? lastState?.terminated;
       const hasExited = end !== undefined || restartCount !== 0;
       if (!hasExited || end?.exitCode === 0) continue;
-      const at = { key: container, since: end?.finishedAt, recurs: true, hasHealthyPeer: () => dns.ready().length > 0 };
+      const at = {
+        key: container,
+        since: end?.finishedAt,
+        recurs: true,
+        hasHealthyPeer: () => dns.ready().length > 0,
+        repair: () => repairOf(pod, container),
+      };
       if (refusal.test(end?.message ?? '')) {
         report('denied', { container, line: excerpt(end?.message ?? '') }, at);
         continue;

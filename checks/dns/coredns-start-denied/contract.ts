@@ -10,6 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'denied',
+        fix: 'kubectl get pod/coredns-1 -n kube-system -o json | kubectl patch --local -f - -p \'{"spec":{"nodeName":null,"ephemeralContainers":null,"containers":[{"name":"coredns","securityContext":{"capabilities":{"add":["NET_BIND_SERVICE"],"drop":["ALL"]}}}]}}\' -o json | kubectl replace --force -f -',
         text: 'container coredns is not permitted to start: exec /coredns: operation not permitted',
         evidence: ['container coredns: adds no capability, drops ALL, allowPrivilegeEscalation: false'],
       },
@@ -21,7 +22,7 @@ export default defineContract(check, {
         text: 'container coredns is not permitted to start, and no cluster DNS Pod is Ready: exec /coredns: operation not permitted',
       },
     ],
-    'fail-port-denied': [{ on, message: 'denied' }],
+    'fail-port-denied': [{ on, message: 'denied', fix: null, look: 'kubectl describe pod/coredns-1 -n kube-system' }],
     'fail-old-runtime': [{ on, message: 'denied' }],
     'fail-first-exit': [{ on, message: 'deniedNoneReady' }],
     'fail-last-state-lost': [{ on, message: 'deniedNoneReady' }],

@@ -2,6 +2,7 @@ import { PodLog } from 'kubefault/documents';
 import { ConfigMap, Pod, Service } from 'kubefault/resources';
 import { defineCheck, findClusterDns, isReady, lastManaged, plural, prefetch, toRef } from 'kubefault/sdk';
 import { hasPlugin, hiddenServices, logsOf, readsCorefile, verdictIn } from './facts.ts';
+import { addKubernetes, correctWord, showCorefile, uncover } from './repair.ts';
 
 export default defineCheck({
   version: 2,
@@ -25,33 +26,39 @@ export default defineCheck({
     noServices: {
       text: 'does not use the kubernetes plugin, so cluster DNS resolves no Service',
       severity: 'critical',
-      repair: 'kubectl edit {object}  # add the kubernetes plugin with the cluster domain',
+      repair: 'Add the kubernetes plugin with the cluster domain to the Corefile.',
     },
     hidesServices: {
       text: 'makes the {plugin} plugin return a DNS error for {services}, such as {service}',
-      repair: 'kubectl edit {object}  # remove the {plugin} plugin, or add fallthrough for the names of Services',
+      repair: 'Remove the {plugin} plugin from the Corefile, or add fallthrough for the names of Services.',
     },
   },
-  repair: 'kubectl edit {object}  # correct the reported error in the Corefile. CoreDNS reloads within 3 minutes',
+  repair: 'Correct the reported error in the Corefile. CoreDNS reloads within 3 minutes.',
 
   examine(configMap, { cannotTell, derive, list, older, read, report, settings, skip }) {
     const { namespace, name } = configMap.metadata;
     if (!Object.hasOwn(configMap.data ?? {}, 'Corefile')) return skip('has no Corefile');
     const dns = findClusterDns(settings, { derive, list });
     const pods = dns.live().filter(pod => pod.metadata.namespace === namespace && readsCorefile(pod, name));
-    if (pods.length === 0) return skip('is not mounted by a cluster DNS Pod');
+    const [pod] = pods;
+    if (!pod) return skip('is not mounted by a cluster DNS Pod');
 
     // Elsewhere, an operator writes the Corefile, and its text stays masked.
-    if (namespace === 'kube-system' && name === 'coredns') {
-      const corefile = configMap.data?.['Corefile'] ?? '';
+    const corefile =
+      namespace === 'kube-system' && name === 'coredns' ? (configMap.data?.['Corefile'] ?? '') : undefined;
+    if (corefile !== undefined) {
       const hasKubernetes = hasPlugin(corefile, 'kubernetes');
-      if (hasKubernetes === false) return report('noServices', {});
+      if (hasKubernetes === false)
+        return report('noServices', {}, { repair: () => addKubernetes(corefile, pod, settings.clusterDomain) });
       const hidden = hiddenServices(corefile, list(Service), settings.clusterDomain);
       const [first] = hidden?.services ?? [];
       if (hidden && first) {
         const service = `${first.metadata.namespace}/${first.metadata.name}`;
         const data = { plugin: hidden.plugin, services: plural(hidden.services.length, 'Service'), service };
-        return report('hidesServices', data, { related: hidden.services.slice(0, 20).map(toRef) });
+        return report('hidesServices', data, {
+          related: hidden.services.slice(0, 20).map(toRef),
+          repair: () => uncover(corefile, pod, hidden, settings.clusterDomain),
+        });
       }
       if (hasKubernetes === undefined) cannotTell('imports files that may or may not use the kubernetes plugin');
     }
@@ -78,7 +85,12 @@ export default defineCheck({
       return report(
         'refused',
         { error: refusal.error },
-        { since: refusal.at, related: pods.map(toRef), hasHealthyPeer },
+        {
+          since: refusal.at,
+          related: pods.map(toRef),
+          hasHealthyPeer,
+          repair: () => correctWord(corefile, pod, refusal.error) ?? { look: showCorefile(toRef(configMap)) },
+        },
       );
     }
     if (verdicts.some(verdict => isAfterChange(verdict?.at))) return;

@@ -23,16 +23,30 @@ export default defineContract(check, {
     'pass-no-ipv6-answers',
   ],
   fail: {
-    'fail-no-ipv6-answers': [{ on, message: 'hidesServices' }],
+    'fail-no-ipv6-answers': [
+      {
+        on,
+        message: 'hidesServices',
+        fix: "kubectl get configmap/coredns -n kube-system -o json | sed 's|    template ANY AAAA {\\\\n      rcode NXDOMAIN\\\\n    }\\\\n||' | kubectl replace -f -",
+      },
+    ],
     'fail-match-without-fallthrough': [{ on, message: 'hidesServices' }],
     'fail-reload-refused': [
       {
         on,
         message: 'refused',
+        fix: "kubectl get configmap/coredns -n kube-system -o json | sed 's|\\\\n    cahce |\\\\n    cache |' | kubectl replace -f -",
         text: "is rejected by CoreDNS: Corefile:10 - Error during parsing: Unknown directive 'cahce'",
       },
     ],
-    'fail-one-brace-missing': [{ on, message: 'refused' }],
+    'fail-one-brace-missing': [
+      {
+        on,
+        message: 'refused',
+        fix: null,
+        look: "kubectl get configmap/coredns -n kube-system -o 'jsonpath={.data.Corefile}'",
+      },
+    ],
     'fail-option-of-plugin': [{ on, message: 'refused' }],
     'fail-crashes': [
       {
@@ -43,7 +57,12 @@ export default defineContract(check, {
     ],
     'fail-starts-again': [{ on, message: 'refusedNoneReady' }],
     'fail-no-services': [
-      { on, message: 'noServices', text: 'does not use the kubernetes plugin, so cluster DNS resolves no Service' },
+      {
+        on,
+        message: 'noServices',
+        fix: "kubectl get configmap/coredns -n kube-system -o json | sed 's|\\.:53 {\\\\n|.:53 {\\\\n    kubernetes cluster.local in-addr.arpa ip6.arpa {\\\\n       pods insecure\\\\n       fallthrough in-addr.arpa ip6.arpa\\\\n       ttl 30\\\\n    }\\\\n|' | kubectl replace -f -",
+        text: 'does not use the kubernetes plugin, so cluster DNS resolves no Service',
+      },
     ],
     'fail-template-refuses-all': [
       {
@@ -59,9 +78,27 @@ export default defineContract(check, {
         text: 'makes the template plugin return a DNS error for 1 Service, such as data/db',
       },
     ],
-    'fail-hosts-without-fallthrough': [{ on, message: 'hidesServices' }],
-    'fail-fallthrough-for-other-zone': [{ on, message: 'hidesServices' }],
-    'fail-template-without-match': [{ on, message: 'hidesServices' }],
+    'fail-hosts-without-fallthrough': [
+      {
+        on,
+        message: 'hidesServices',
+        fix: "kubectl get configmap/coredns -n kube-system -o json | sed 's|    hosts {\\\\n|    hosts {\\\\n       fallthrough\\\\n|' | kubectl replace -f -",
+      },
+    ],
+    'fail-fallthrough-for-other-zone': [
+      {
+        on,
+        message: 'hidesServices',
+        fix: "kubectl get configmap/coredns -n kube-system -o json | sed 's|    hosts {\\\\n        192\\.0\\.2\\.7 registry\\.example\\.com\\\\n        fallthrough in-addr\\.arpa\\\\n    }\\\\n|    hosts {\\\\n        192.0.2.7 registry.example.com\\\\n        fallthrough\\\\n    }\\\\n|' | kubectl replace -f -",
+      },
+    ],
+    'fail-template-without-match': [
+      {
+        on,
+        message: 'hidesServices',
+        fix: "kubectl get configmap/coredns -n kube-system -o json | sed 's|    template IN A example\\.com cluster\\.local {\\\\n        rcode REFUSED\\\\n    }\\\\n||' | kubectl replace -f -",
+      },
+    ],
     'fail-log-without-times': [{ on, message: 'refused' }],
   },
   notApplicable: [

@@ -1,6 +1,18 @@
 import { IsolatedPod, type Lookup, ProbeLookup, ProbePlaces } from 'kubefault/documents';
 import { ConfigMap, Pod } from 'kubefault/resources';
-import { clusterDns, defineCheck, prefetch, type Reader, type Ref, toRef } from 'kubefault/sdk';
+import {
+  changeCorefile,
+  clusterDns,
+  command,
+  defineCheck,
+  forwardLineIn,
+  prefetch,
+  type Reader,
+  type Ref,
+  type Repair,
+  restartPods,
+  toRef,
+} from 'kubefault/sdk';
 
 const corefile = { kind: 'ConfigMap', namespace: 'kube-system', name: 'coredns' } as const;
 
@@ -15,6 +27,7 @@ export default defineCheck({
   expects: [corefile],
   documents: [IsolatedPod, ProbeLookup, ProbePlaces],
   enriches: [Pod],
+  keeps: ['ConfigMap kube-system/coredns data.Corefile'],
   options: {
     externalNames: {
       description: 'External names to resolve. Without internet access, set names of your own network, or []',
@@ -26,12 +39,12 @@ export default defineCheck({
   messages: {
     upstreamFails: {
       text: 'forwards external names to upstream nameservers that do not answer ({reason}), although {server} answers',
-      repair: 'kubectl edit {object}  # correct the nameservers after "forward ."',
+      repair: 'Correct the nameservers of the forward plugin in the Corefile.',
     },
     unanswered: {
       text: 'cannot resolve {name} ({reason})',
       severity: 'medium',
-      repair: 'kubectl get {object} -o yaml  # test the upstream nameservers after "forward ."',
+      repair: 'Test the nameservers of the forward plugin in the Corefile.',
     },
     nothingAnswers: {
       text: 'cannot resolve {name} ({reason}), and the nameservers of the Nodes cannot either',
@@ -66,11 +79,22 @@ export default defineCheck({
       clusterDns(settings, { list })
         .ready()
         .flatMap(pod => [toRef(pod), { kind: 'Node', name: pod.spec?.nodeName ?? '' }]);
-    if (!canCompare) return report('unanswered', data, { related });
+    const look = command`kubectl get ${corefile} -o ${'jsonpath={.data.Corefile}'}`;
+    if (!canCompare) return report('unanswered', data, { related, repair: () => ({ look }) });
     const servers = read(IsolatedPod, { node: from }).nameservers.map(server => ({ ...first.key, server }));
     prefetch(read, ProbeLookup, servers);
     const working = servers.find(key => whyUnanswered(read(ProbeLookup, key)) === undefined);
-    if (working) report('upstreamFails', { ...data, server: working.server }, { related });
+    const repair = ({ list }: Pick<Reader<typeof Pod>, 'list'>): Repair => {
+      const [pod] = clusterDns(settings, { list }).live();
+      const forward = forwardLineIn(configMap.data?.['Corefile'] ?? '');
+      // Pods with dnsPolicy Default get the nameservers of their Node. The options of TLS do not suit these nameservers.
+      if (pod?.spec?.dnsPolicy !== 'Default' || !forward || /tls:/.test(forward.text)) return { look };
+      // A Pod keeps the resolv.conf that its Node had at its start.
+      if (forward.servers.join() === '/etc/resolv.conf') return restartPods(pod);
+      const warning = `Names that only ${forward.servers.join(' and ')} can resolve stay unknown. Replaces the CoreDNS Pods.`;
+      return { ...changeCorefile(pod, forward.text, 'forward . /etc/resolv.conf'), warning };
+    };
+    if (working) report('upstreamFails', { ...data, server: working.server }, { related, repair });
     else report('nothingAnswers', data, { related });
   },
 });

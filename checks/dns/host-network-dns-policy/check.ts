@@ -2,12 +2,15 @@ import { Pod, Service } from 'kubefault/resources';
 import {
   addressesInEnvironment,
   type Container,
+  changePods,
   defineCheck,
   formatRef,
   isDnsService,
   matches,
   type Reader,
+  type Repair,
   toRef,
+  workloadOf,
 } from 'kubefault/sdk';
 
 export default defineCheck({
@@ -21,6 +24,7 @@ export default defineCheck({
   ignores: ['finished', 'being-deleted'],
   reads: [Service],
   since: { written: 'spec' },
+  fields: ['dnsPolicy', 'dnsConfig', 'hostNetwork'],
   messages: {
     asksNode: {
       text: 'container {container} is configured to reach {service}, but uses the nameservers of its Node, which rarely resolve Services',
@@ -31,7 +35,7 @@ export default defineCheck({
       confidence: 'suspected',
     },
   },
-  repair: 'kubectl edit {object}  # set dnsPolicy: {policy}',
+  repair: 'Set dnsPolicy of the Pods to {policy}.',
 
   examine(pod, { cannotTell, derive, get, list, report, settings, skip }) {
     const { containers = [], dnsConfig, dnsPolicy = 'ClusterFirst', hostNetwork, initContainers = [] } = pod.spec ?? {};
@@ -45,12 +49,17 @@ export default defineCheck({
       server.startsWith('169.254.') || dns?.spec?.clusterIPs?.includes(server) || server === dns?.spec?.clusterIP;
     if (servers.length > 0 && (!dns || servers.some(isOfCluster))) return skip('may use cluster DNS');
     if (containers.length === 0) return cannotTell('has no container');
+    // Other Pods would have to be deleted, and the finding is only a suspicion.
+    const rollsOut = ['Deployment', 'DaemonSet'].includes(workloadOf(pod).kind);
     for (const container of [...initContainers, ...containers])
       for (const service of servicesIn(container, pod, { get })) {
         const [{ name = '' }, ref] = [container, formatRef(toRef(service))];
         const policy = hostNetwork ? 'ClusterFirstWithHostNet' : 'ClusterFirst';
         const data = { container: name, service: ref, policy, servers: servers.join(', ') };
-        const at = { key: `${name}/${ref}`, related: [toRef(service)] };
+        // Nameservers of its own are a choice. The Pod may need names that cluster DNS does not know.
+        const repair = (): Repair | undefined =>
+          servers.length > 0 || !rollsOut ? undefined : changePods(pod, { dnsPolicy: policy });
+        const at = { key: `${name}/${ref}`, related: [toRef(service)], repair };
         report(servers.length > 0 ? 'asksOthers' : 'asksNode', data, at);
       }
   },

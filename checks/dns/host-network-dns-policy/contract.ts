@@ -6,6 +6,13 @@ const on = 'Pod shop/agent-1';
 export default defineContract(check, {
   pass: ['pass-no-name', 'pass-outside-host', 'pass-issuer', 'pass-own-service', 'pass-words-like-names'],
   fail: {
+    'fail-daemon-set': [
+      {
+        on: 'DaemonSet shop/agent',
+        message: 'asksNode',
+        fix: 'kubectl patch daemonset/agent -n shop -p \'{"spec":{"template":{"spec":{"dnsPolicy":"ClusterFirstWithHostNet"}}}}\'',
+      },
+    ],
     'fail-full-name': [
       {
         on,
@@ -20,6 +27,7 @@ export default defineContract(check, {
       {
         on,
         message: 'asksOthers',
+        fix: null,
         text: 'container agent is configured to reach Service shop/collector, but uses 8.8.8.8 instead of cluster DNS',
       },
     ],

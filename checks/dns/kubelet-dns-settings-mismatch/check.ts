@@ -8,11 +8,13 @@ import {
   isLive,
   isUnready,
   isVirtualNode,
+  kubeadmNode,
   plural,
   type Reader,
   toRef,
 } from 'kubefault/sdk';
 import { type ClusterDns, mismatches, zonesOfCorefile } from './facts.ts';
+import { repairOf } from './repair.ts';
 
 const corefile = { namespace: 'kube-system', name: 'coredns' } as const;
 
@@ -42,8 +44,7 @@ export default defineCheck({
     otherServer: 'gives its Pods the nameserver {found} (clusterDNS), but cluster DNS is at {wanted}',
     otherDomain: {
       text: 'gives its Pods the domain {found} (clusterDomain), but cluster DNS serves {wanted}',
-      repair:
-        'Set clusterDomain to {wanted} in /var/lib/kubelet/config.yaml on Node {object.name}, then restart its kubelet.',
+      repair: 'Set clusterDomain of the kubelet on Node {object.name} to {wanted}, and restart the kubelet.',
     },
     everyNode: {
       text: 'does not match the clusterDNS and clusterDomain of any Ready Node ({nodes})',
@@ -52,7 +53,7 @@ export default defineCheck({
         'Change cluster DNS, not each Node: use the ClusterIP or the domain that the kubelets are configured with.',
     },
   },
-  repair: 'Set clusterDNS to {wanted} in /var/lib/kubelet/config.yaml on Node {object.name}, then restart its kubelet.',
+  repair: 'Set clusterDNS of the kubelet on Node {object.name} to {wanted}, and restart the kubelet.',
 
   examine(node, { cannotTell, derive, get, list, options, read, report, settings, skip }) {
     const { name } = node.metadata;
@@ -71,7 +72,16 @@ export default defineCheck({
     const dns: ClusterDns = { addresses, accepted, zones };
 
     const found = mismatches(config, dns);
-    for (const { message, data } of found) report(message, data, { key: data.found });
+    // If no kubelet agrees with cluster DNS, cluster DNS has changed.
+    const hasRightPeer = (): boolean =>
+      derive(readyNodes)
+        .slice(0, 20)
+        .some(other => mismatches(read(KubeletConfigz, { node: other.metadata.name }), dns).length === 0);
+    for (const { message, data } of found)
+      report(message, data, {
+        key: data.found,
+        repair: reader => (kubeadmNode(reader) && hasRightPeer() ? repairOf(name, message, config, dns) : undefined),
+      });
     if (zones.length === 0 && (configMap || config.clusterDomain !== settings.clusterDomain))
       cannotTell('no Corefile shows which domain cluster DNS serves');
     const ready = derive(readyNodes);

@@ -18,6 +18,20 @@ export default defineContract(check, {
     'pass-gke-cloud-dns',
   ],
   fail: {
+    'fail-other-address-kubeadm': [
+      {
+        on: 'Node worker-1',
+        message: 'otherServer',
+        fix: 'cp --backup=numbered /var/lib/kubelet/config.yaml /root/ && sed -i \'/^clusterDNS:/,/^[a-zA-Z]/{/^ *- /d}; /^clusterDNS:/d; /^kind:/a clusterDNS: ["10.96.0.10"]\' /var/lib/kubelet/config.yaml && systemctl restart kubelet',
+      },
+    ],
+    'fail-other-domain-kubeadm': [
+      {
+        on: 'Node worker-1',
+        message: 'otherDomain',
+        fix: "cp --backup=numbered /var/lib/kubelet/config.yaml /root/ && sed -i '/^clusterDomain:/d; /^kind:/a clusterDomain: cluster.local' /var/lib/kubelet/config.yaml && systemctl restart kubelet",
+      },
+    ],
     'fail-other-address': [
       {
         on,

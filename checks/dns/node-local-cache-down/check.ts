@@ -3,6 +3,7 @@ import {
   condition,
   daemonSetSuits,
   defineCheck,
+  describe,
   isBeingDeleted,
   isInCrashLoop,
   isLive,
@@ -33,10 +34,11 @@ export default defineCheck({
       default: ['node-local-dns', 'nodelocaldns'] as readonly string[],
     },
   },
+  fields: ['containers', 'volumes', 'tolerations', 'hostNetwork'],
   messages: {
     down: {
       text: 'has no Ready Pod of its DNS cache {cache}, so its Pods may not resolve any name: {problem}',
-      repair: 'kubectl -n {namespace} describe {suspect}  # repair what the events report',
+      repair: 'Repair what the events of the cache report.',
     },
   },
   causedBy: {
@@ -63,12 +65,12 @@ export default defineCheck({
       const fallback = pod ? 'the Pod keeps crashing' : 'the DaemonSet has no Pod on this Node';
       const { problem, since } = (pod && unreadiness(pod)) ?? { problem: fallback, since: undefined };
       const cache = `${namespace}/${name}`;
-      const suspect = pod ? `pod/${pod.metadata.name}` : `daemonset/${name}`;
       report(
         'down',
-        { cache, problem, namespace, suspect },
+        { cache, problem },
         {
           key: cache,
+          repair: () => ({ look: describe(pod ?? set) }),
           since: since && later(since, ready.lastTransitionTime),
           related: [...pods, set].map(toRef),
           ...(pod && isInCrashLoop(pod, older) && { grace: 0 }),

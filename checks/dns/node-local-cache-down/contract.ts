@@ -10,6 +10,8 @@ export default defineContract(check, {
       {
         on,
         message: 'down',
+        fix: null,
+        look: 'kubectl describe pod/node-local-dns-worker-1 -n kube-system',
         text: 'has no Ready Pod of its DNS cache kube-system/node-local-dns, so its Pods may not resolve any name: container node-cache is in CrashLoopBackOff after 6 restarts',
       },
     ],

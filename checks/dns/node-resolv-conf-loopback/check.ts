@@ -1,6 +1,26 @@
 import { IsolatedPod, ProbePlaces } from 'kubefault/documents';
 import { Node, Pod } from 'kubefault/resources';
-import { defineCheck, isLive, needsFurtherPods, placeOn, plural } from 'kubefault/sdk';
+import {
+  command,
+  defineCheck,
+  inOrder,
+  isLive,
+  kubeadmNode,
+  needsFurtherPods,
+  onNode,
+  placeOn,
+  plural,
+  type Repair,
+  setKubeletField,
+} from 'kubefault/sdk';
+
+function useUpstreamFile(node: string): Repair {
+  const file = '/run/systemd/resolve/resolv.conf';
+  return {
+    fix: inOrder(onNode(node, command`test -f ${file}`), setKubeletField(node, 'resolvConf', file)),
+    warning: 'Restarts the kubelet. Running Pods keep their resolv.conf until you replace them.',
+  };
+}
 
 export default defineCheck({
   version: 1,
@@ -20,7 +40,7 @@ export default defineCheck({
     },
   },
   repair:
-    'Set resolvConf: /run/systemd/resolve/resolv.conf in /var/lib/kubelet/config.yaml, restart the kubelet, then delete the affected Pods.',
+    'Set resolvConf of the kubelet to a file with the upstream nameservers, restart the kubelet, and replace the Pods with dnsPolicy Default.',
 
   examine(node, { cannotTell, list, read, report, skip }) {
     const place = placeOn(node, { cannotTell, read, skip });
@@ -34,6 +54,9 @@ export default defineCheck({
       'loopback',
       { servers },
       {
+        // systemd-resolved listens on this address, and writes its own nameservers into another file.
+        repair: () =>
+          nameservers.includes('127.0.0.53') && kubeadmNode({ list }) ? useUpstreamFile(at.node) : undefined,
         instead: () => {
           const users = list(Pod, at).filter(
             pod => isLive(pod) && pod.spec?.dnsPolicy === 'Default' && !pod.spec.hostNetwork,

@@ -6,6 +6,13 @@ const on = 'Node worker-1';
 export default defineContract(check, {
   pass: ['pass-real-server'],
   fail: {
+    'fail-kubeadm': [
+      {
+        on: 'Node worker-1',
+        message: 'loopback',
+        fix: "test -f /run/systemd/resolve/resolv.conf && cp --backup=numbered /var/lib/kubelet/config.yaml /root/ && sed -i '/^resolvConf:/d; /^kind:/a resolvConf: /run/systemd/resolve/resolv.conf' /var/lib/kubelet/config.yaml && systemctl restart kubelet",
+      },
+    ],
     'fail-loopback': [
       {
         on,

@@ -1,5 +1,16 @@
 import { Event, Node, Pod } from 'kubefault/resources';
-import { defineCheck, earliest, eventTimes, excerpt, isLive, podEvents, type Reader, toRef } from 'kubefault/sdk';
+import {
+  command,
+  defineCheck,
+  earliest,
+  eventTimes,
+  excerpt,
+  isLive,
+  lookOnMachine,
+  podEvents,
+  type Reader,
+  toRef,
+} from 'kubefault/sdk';
 
 /** The two kinds of entries that the kubelet drops, and the field of dnsConfig that can add such entries. */
 const kinds = [
@@ -31,7 +42,7 @@ export default defineCheck({
     },
     pod: {
       text: 'has more {what} than a Pod can use (DNSConfigForming), so it only gets {left}',
-      repair: 'kubectl edit {object}  # remove entries from dnsConfig.{member}',
+      repair: 'Remove entries from dnsConfig.{member} of the Pod.',
     },
   },
 
@@ -51,7 +62,11 @@ export default defineCheck({
       });
       const hasOwn = ({ spec }: Pod): boolean => (spec?.dnsConfig?.[member] ?? []).length > 0;
       for (const { pod, left, since } of found.filter(({ pod }) => hasOwn(pod)))
-        report('pod', { what, left, member }, { on: toRef(pod), key: member, since });
+        report(
+          'pod',
+          { what, left, member },
+          { on: toRef(pod), key: member, since, fields: ['dnsConfig', 'dnsPolicy'] },
+        );
       const fromNode = found.filter(({ pod }) => !hasOwn(pod));
       if (fromNode[0])
         report(
@@ -59,6 +74,7 @@ export default defineCheck({
           { what, left: fromNode[0].left },
           {
             key: member,
+            repair: () => ({ look: lookOnMachine(node, command`cat /etc/resolv.conf`) }),
             since: earliest(fromNode.flatMap(({ since }) => since ?? [])),
             related: fromNode.slice(0, 5).map(({ pod }) => toRef(pod)),
           },

@@ -18,6 +18,8 @@ export default defineContract(check, {
       {
         on,
         message: 'node',
+        fix: null,
+        look: 'cat /etc/resolv.conf',
         text: 'has more nameservers in its resolv.conf than a Pod can use (DNSConfigForming), so its Pods only get 1.1.1.1 1.0.0.1 8.8.8.8',
       },
     ],

@@ -1,5 +1,16 @@
 import { Pod, Service } from 'kubefault/resources';
-import { clusterDns, defineCheck, isDnsService, matches, plural, toRef } from 'kubefault/sdk';
+import {
+  clusterDns,
+  defineCheck,
+  formatRef,
+  isDnsService,
+  kubeadmAddon,
+  matches,
+  plural,
+  type Repair,
+  toRef,
+  workloadOf,
+} from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -26,6 +37,11 @@ export default defineCheck({
       Object.keys(spec?.selector ?? {}).length > 0 &&
       pods.some(pod => matches({ matchLabels: spec?.selector ?? {} }, pod.metadata.labels));
     if (services.some(targetsDns)) return skip('has another name here');
-    report('noService', { pods: `the ${plural(pods.length, 'Pod')}` }, { related: pods.map(toRef) });
+    // A chart of CoreDNS can run on a cluster of kubeadm too.
+    const isOfKubeadm = (pod: Pod): boolean =>
+      formatRef(workloadOf(pod)) === 'Deployment kube-system/coredns' &&
+      !pod.metadata.labels?.['app.kubernetes.io/instance'];
+    const repair = (): Repair | undefined => (pods.every(isOfKubeadm) ? kubeadmAddon({ list }, 'coredns') : undefined);
+    report('noService', { pods: `the ${plural(pods.length, 'Pod')}` }, { related: pods.map(toRef), repair });
   },
 });

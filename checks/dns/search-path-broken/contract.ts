@@ -6,6 +6,13 @@ const on = 'Pod shop/cart-1';
 export default defineContract(check, {
   pass: ['pass-search-domain', 'pass-full-name', 'pass-no-service', 'pass-host-alias'],
   fail: {
+    'fail-daemon-set': [
+      {
+        on: 'DaemonSet shop/cart',
+        message: 'notSearched',
+        fix: 'kubectl patch daemonset/cart -n shop -p \'{"spec":{"template":{"spec":{"dnsConfig":{"searches":["example.com","shop.svc.cluster.local"]}}}}}\'',
+      },
+    ],
     'fail-short-name': [
       {
         on,

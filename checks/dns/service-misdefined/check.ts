@@ -1,5 +1,6 @@
 import { EndpointSlice, Pod, Service } from 'kubefault/resources';
 import {
+  command,
   declaredPorts,
   defineCheck,
   excerpt,
@@ -10,6 +11,7 @@ import {
   readyEndpoints,
   slicesOf,
 } from 'kubefault/sdk';
+import { repairPort } from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -24,7 +26,7 @@ export default defineCheck({
   messages: {
     otherPods: {
       text: 'selector {selector} matches none of the DNS Pods, which have {labels}',
-      repair: 'kubectl set selector {object} {labels}',
+      repair: 'Let the Service select the DNS Pods.',
     },
     headless: {
       text: 'is headless (clusterIP: None), so it has no ClusterIP',
@@ -33,7 +35,7 @@ export default defineCheck({
     udp: 'does not route UDP port 53 to the DNS Pods: {problem}',
     tcp: { text: 'does not route TCP port 53 to the DNS Pods: {problem}', severity: 'high' },
   },
-  repair: 'kubectl edit {object}  # ports: 53/UDP and 53/TCP, each with the targetPort on which the DNS Pods listen',
+  repair: 'Give the Service the ports 53/UDP and 53/TCP, each with the targetPort on which the DNS Pods listen.',
 
   examine(service, { derive, list, report, settings, skip }) {
     if (!isDnsService(service, settings, { derive })) return skip('is not the cluster DNS Service');
@@ -47,7 +49,11 @@ export default defineCheck({
     const selected = pods.filter(pod => !isManual && matches({ matchLabels: selector }, pod.metadata.labels));
     if (pods.length > 0 && selected.length === 0) {
       const labels = formatLabels(settings.dns.labels);
-      return report('otherPods', { selector: isManual ? '(none)' : formatLabels(selector), labels });
+      return report(
+        'otherPods',
+        { selector: isManual ? '(none)' : formatLabels(selector), labels },
+        { fields: ['selector'], repair: () => ({ fix: command`kubectl set selector ${service} ${labels}` }) },
+      );
     }
 
     for (const [message, protocol] of [
@@ -55,17 +61,18 @@ export default defineCheck({
       ['tcp', 'TCP'],
     ] as const) {
       const port = ports.find(port => port.port === 53 && (port.protocol ?? 'TCP') === protocol);
+      const declared = selected.flatMap(declaredPorts).filter(port => (port.protocol ?? 'TCP') === protocol);
+      const at = { fields: ['ports'], repair: () => repairPort(service, protocol, declared) };
       if (!port) {
-        report(message, { problem: 'the Service has no such port' });
+        report(message, { problem: 'the Service has no such port' }, at);
         continue;
       }
-      const declared = selected.flatMap(declaredPorts).filter(port => (port.protocol ?? 'TCP') === protocol);
       const target = port.targetPort ?? port.port;
       const isDeclared = declared.some(({ name, containerPort }) => target === name || target === containerPort);
       // Pods can listen on ports that they do not declare.
       if (isDeclared || declared.length === 0) continue;
       const found = [...new Set(declared.map(({ containerPort }) => containerPort))].join(', ');
-      report(message, { problem: excerpt(`targetPort is ${target}, but the Pods declare ${found}`) });
+      report(message, { problem: excerpt(`targetPort is ${target}, but the Pods declare ${found}`) }, at);
     }
   },
 });

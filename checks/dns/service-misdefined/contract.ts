@@ -17,19 +17,32 @@ export default defineContract(check, {
       {
         on,
         message: 'otherPods',
+        fix: 'kubectl set selector service/kube-dns -n kube-system k8s-app=kube-dns',
         text: 'selector k8s-app=coredns matches none of the DNS Pods, which have k8s-app=kube-dns',
       },
     ],
     'fail-no-selector': [{ on, message: 'otherPods' }],
     'fail-headless': [{ on, message: 'headless', text: 'is headless (clusterIP: None), so it has no ClusterIP' }],
     'fail-no-tcp': [
-      { on, message: 'tcp', text: 'does not route TCP port 53 to the DNS Pods: the Service has no such port' },
+      {
+        on,
+        message: 'tcp',
+        fix: 'kubectl patch service/kube-dns -n kube-system --type=json -p \'[{"op":"add","path":"/spec/ports/-","value":{"name":"dns-tcp","port":53,"protocol":"TCP","targetPort":53}}]\'',
+        text: 'does not route TCP port 53 to the DNS Pods: the Service has no such port',
+      },
     ],
-    'fail-no-udp': [{ on, message: 'udp' }],
+    'fail-no-udp': [
+      {
+        on,
+        message: 'udp',
+        fix: 'kubectl patch service/kube-dns -n kube-system --type=json -p \'[{"op":"add","path":"/spec/ports/-","value":{"name":"dns","port":53,"protocol":"UDP","targetPort":53}}]\'',
+      },
+    ],
     'fail-target-port': [
       {
         on,
         message: 'udp',
+        fix: 'kubectl patch service/kube-dns -n kube-system --type=json -p \'[{"op":"add","path":"/spec/ports/0/targetPort","value":53}]\'',
         text: 'does not route UDP port 53 to the DNS Pods: targetPort is 9153, but the Pods declare 53',
       },
     ],

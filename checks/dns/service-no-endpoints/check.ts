@@ -1,4 +1,4 @@
-import { EndpointSlice, Pod, Service } from 'kubefault/resources';
+import { DaemonSet, Deployment, EndpointSlice, Pod, Service } from 'kubefault/resources';
 import {
   condition,
   defineCheck,
@@ -11,6 +11,7 @@ import {
   toRef,
 } from 'kubefault/sdk';
 import { readyIn } from './facts.ts';
+import { repairOf } from './repair.ts';
 
 export default defineCheck({
   version: 2,
@@ -22,12 +23,12 @@ export default defineCheck({
   subject: Service,
   expects: [{ kind: 'Service', namespace: 'kube-system', name: 'kube-dns' }],
   reads: [EndpointSlice, Pod],
+  enriches: [Deployment, DaemonSet],
   options: {
     minReady: { description: 'Ready endpoints required for each protocol', type: 'integer', minimum: 1, default: 1 },
   },
   messages: { tooFewReady: 'has too few ready endpoints: {counts}; each protocol needs {minReady}' },
-  repair:
-    'kubectl scale deployment/coredns -n {object.namespace} --replicas=2  # if there are no Pods. Otherwise, repair the Pods',
+  repair: 'Find out why the DNS Pods are missing or not Ready.',
   causedBy: {
     'dns/coredns-pending': 'selector',
     'dns/coredns-crash-looping': 'selector',
@@ -52,6 +53,7 @@ export default defineCheck({
     const text = counts.map(({ protocol, ready }) => `${ready} for ${protocol} 53`).join(', ');
     const data = { counts: text, minReady: options.minReady };
     report('tooFewReady', data, {
+      repair: reader => repairOf(service, options.minReady, reader),
       related: ({ get }) =>
         names
           .flatMap(name => get(Pod, { namespace, name }) ?? [])

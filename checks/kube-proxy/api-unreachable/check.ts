@@ -1,6 +1,7 @@
 import { PodLog } from 'kubefault/documents';
-import { Pod } from 'kubefault/resources';
-import { condition, defineCheck, failedRequests } from 'kubefault/sdk';
+import { ConfigMap, DaemonSet, Pod } from 'kubefault/resources';
+import { condition, defineCheck, failedRequests, showLog } from 'kubefault/sdk';
+import { correctServer } from './repair.ts';
 
 const system = { namespace: 'kube-system' } as const;
 
@@ -14,6 +15,11 @@ export default defineCheck({
   subject: Pod,
   ignores: ['finished', 'being-deleted'],
   documents: [PodLog],
+  enriches: [ConfigMap, DaemonSet],
+  keeps: [
+    'ConfigMap kube-system/kube-proxy data["kubeconfig.conf"]',
+    'ConfigMap kube-system/kubeadm-config data.ClusterConfiguration',
+  ],
   grace: '3m',
   options: {
     startedWithin: {
@@ -23,6 +29,15 @@ export default defineCheck({
       default: '1h',
     },
   },
+  fields: [
+    'serviceAccountName',
+    'automountServiceAccountToken',
+    'hostNetwork',
+    'dnsPolicy',
+    'command',
+    'args',
+    'volumes',
+  ],
   messages: { unreachable: 'cannot list Services from the API server: {error}' },
   repair:
     'Correct the server in ConfigMap kube-system/kube-proxy, the ClusterRole system:node-proxier, or the network.',
@@ -52,6 +67,15 @@ export default defineCheck({
       { kind: 'ClusterRole', name: 'system:node-proxier' },
       { kind: 'ServiceAccount', ...system, name: spec?.serviceAccountName ?? container },
     ];
-    report('unreachable', { error }, { since, related });
+    report(
+      'unreachable',
+      { error },
+      {
+        since,
+        related,
+        repair: reader =>
+          correctServer(error, reader) ?? { look: showLog({ kind: 'Pod', ...system, name: metadata.name }, container) },
+      },
+    );
   },
 });

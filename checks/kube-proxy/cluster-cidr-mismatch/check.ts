@@ -1,5 +1,22 @@
 import { ConfigMap, DaemonSet, Pod } from 'kubefault/resources';
-import { asText, defineCheck, excerpt, isInCidr, isLive, member, parseYaml, plural, toRef } from 'kubefault/sdk';
+import {
+  asText,
+  changeProxy,
+  componentsOf,
+  defineCheck,
+  excerpt,
+  flagsOf,
+  input,
+  isInCidr,
+  isLive,
+  lineOfField,
+  member,
+  parseYaml,
+  plural,
+  type Repair,
+  replaceInConfigMap,
+  toRef,
+} from 'kubefault/sdk';
 
 const own = { namespace: 'kube-system', name: 'kube-proxy' } as const;
 
@@ -16,8 +33,7 @@ export default defineCheck({
   messages: {
     outside: 'sets clusterCIDR to {cidr}, but {pods} outside of this range, such as {pod} at {address}',
   },
-  repair:
-    'kubectl edit {object}  # correct clusterCIDR; then: kubectl rollout restart daemonset/kube-proxy -n kube-system',
+  repair: 'Set clusterCIDR to the range of the Pods, and restart kube-proxy.',
 
   examine(configMap, { cannotTell, get, list, report, skip }) {
     const { metadata, data = {} } = configMap;
@@ -33,20 +49,29 @@ export default defineCheck({
     if (!['', 'ClusterCIDR'].includes(mode)) return skip('sets a detectLocalMode that ignores clusterCIDR');
 
     const ranges = cidr.split(',').map(range => range.trim());
-    const outside = list(Pod)
+    const addresses = list(Pod)
       .filter(pod => isLive(pod) && !pod.spec?.hostNetwork)
-      .flatMap(pod => (pod.status?.podIPs ?? []).map(({ ip = '' }) => ({ pod, ip })))
-      .filter(({ ip }) => {
-        // kube-proxy treats all sources alike if no range has their IP family.
-        const answers = ranges.map(range => isInCidr(ip, range));
-        return answers.includes(false) && !answers.includes(true);
-      });
+      .flatMap(pod => (pod.status?.podIPs ?? []).map(({ ip = '' }) => ({ pod, ip })));
+    const outside = addresses.filter(({ ip }) => {
+      // kube-proxy treats all sources alike if no range has their IP family.
+      const answers = ranges.map(range => isInCidr(ip, range));
+      return answers.includes(false) && !answers.includes(true);
+    });
     const [first] = outside;
     if (!first) return;
     const { namespace, name } = first.pod.metadata;
     const number = new Set(outside.map(({ pod }) => pod)).size;
     const pods = `${plural(number, 'Pod')} ${number === 1 ? 'is' : 'are'}`;
     const found = { cidr: excerpt(cidr), pods, pod: `${namespace}/${name}`, address: first.ip };
-    report('outside', found, { related: outside.slice(0, 20).map(({ pod }) => toRef(pod)) });
+    const repair = (): Repair | undefined => {
+      const line = lineOfField(data['config.conf'] ?? '', 'clusterCIDR');
+      const [manager] = componentsOf(['kube-controller-manager'], { list });
+      const range = (manager && flagsOf(manager.pod)?.get('cluster-cidr')) ?? '';
+      // A CNI plugin can have pools of its own.
+      const hasAll = addresses.every(({ ip }) => range.split(',').some(part => isInCidr(ip, part)));
+      const right = hasAll ? range : input('POD_CIDR');
+      return line && changeProxy(daemonSet, replaceInConfigMap(toRef(configMap), line.text, line.start, right));
+    };
+    report('outside', found, { related: outside.slice(0, 20).map(({ pod }) => toRef(pod)), repair });
   },
 });

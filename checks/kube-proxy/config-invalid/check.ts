@@ -1,4 +1,4 @@
-import { Cluster, ConfigMap, DaemonSet } from 'kubefault/resources';
+import { Cluster, ConfigMap, DaemonSet, Pod } from 'kubefault/resources';
 import {
   asText,
   defineCheck,
@@ -13,6 +13,7 @@ import {
   toRef,
 } from 'kubefault/sdk';
 import { isReadable, type Problem, problemsOfKubeconfig, readableFields, versionTest } from './facts.ts';
+import { correctField, restore } from './repair.ts';
 
 const own = { kind: 'ConfigMap', namespace: 'kube-system', name: 'kube-proxy' } as const;
 
@@ -26,6 +27,7 @@ export default defineCheck({
   subject: ConfigMap,
   expects: [own],
   reads: [DaemonSet, Cluster],
+  enriches: [Pod],
   keeps: readableFields,
   options: {
     allowedModes: {
@@ -38,7 +40,7 @@ export default defineCheck({
   messages: {
     missing: {
       text: 'does not exist, but DaemonSet kube-proxy needs it',
-      repair: 'kubeadm init phase addon kube-proxy --config FILE  # on a control plane Node',
+      repair: 'Install the ConfigMap again, with the tool that installed kube-proxy.',
     },
     fileMissing: 'has no key for the file {path}, which {asker} refers to',
     notYaml: '{file} is not valid YAML: {problem} in line {line}',
@@ -51,7 +53,7 @@ export default defineCheck({
     fileOutside: '{file} sets {field} to {value}, which no volume of kube-proxy provides',
     noneReady: { text: 'breaks kube-proxy: none of the {desired} kube-proxy Pods is Ready', severity: 'critical' },
   },
-  repair: 'kubectl edit {object}  # then: kubectl rollout restart daemonset/kube-proxy -n kube-system',
+  repair: 'Correct the file in the ConfigMap, and restart the DaemonSet kube-proxy.',
 
   examine(configMap, { cannotTell, get, options, report, skip }) {
     if (configMap && formatRef(toRef(configMap)) !== formatRef(own)) return skip('is not the kube-proxy ConfigMap');
@@ -75,21 +77,37 @@ export default defineCheck({
     };
     const needed = new Set(references.flatMap(({ name, optional }) => (optional ? [] : name)));
     const missing = new Set([...needed].filter(name => !get(ConfigMap, { ...own, name })));
-    for (const name of missing) fault('missing', {}, { on: { ...own, name } });
+    for (const name of missing)
+      fault(
+        'missing',
+        {},
+        { on: { ...own, name }, fields: ['volumes'], repair: reader => restore(daemonSet, name, reader) },
+      );
 
     const examineFile = (path: string, asker: string, problemsOf: (value: unknown) => readonly Problem[]): unknown => {
       const file = open(path);
       if (file.state === 'unknown') return cannotTell(`no known volume provides the file of ${asker}`);
       if (file.state === 'elsewhere' || missing.has(file.configMap)) return undefined;
       const on = { ...own, name: file.configMap };
-      if (file.state === 'absent') return fault('fileMissing', { path: excerpt(path), asker }, { on, key: asker });
+      if (file.state === 'absent')
+        return fault(
+          'fileMissing',
+          { path: excerpt(path), asker },
+          { on, key: asker, fields: ['command', 'args', 'volumes', 'volumeMounts'] },
+        );
       if (!isReadable(file)) return skip(`its file ${file.key} of ConfigMap ${file.configMap} is masked`);
       const parsed = parseYaml(file.text());
       if ('refused' in parsed) return cannotTell(`the file of ${asker} ${parsed.refused}`);
       if ('error' in parsed)
         return fault('notYaml', { file: file.key, problem: parsed.error, line: parsed.line }, { on, key: file.key });
-      for (const { problem, ...data } of problemsOf(parsed.value))
-        fault(problem, { file: file.key, ...data }, { on, key: `${file.key} ${data.field}` });
+      for (const found of problemsOf(parsed.value)) {
+        const { problem, ...data } = found;
+        fault(
+          problem,
+          { file: file.key, ...data },
+          { on, key: `${file.key} ${data.field}`, repair: () => correctField(daemonSet, on, file.text(), found) },
+        );
+      }
       return parsed.value;
     };
     const hasVersion = versionTest(container.image, () => get(Cluster, { name: 'cluster' })?.version, cannotTell);

@@ -22,12 +22,26 @@ export default defineContract(check, {
     'pass-flags-and-kubeconfig',
   ],
   fail: {
+    'fail-config-map-of-kubeadm-deleted': [
+      {
+        on: 'ConfigMap kube-system/kube-proxy',
+        message: 'missing',
+        fix: 'kubectl --kubeconfig /etc/kubernetes/admin.conf get configmap kubeadm-config -n kube-system -o \'go-template={{.data.ClusterConfiguration}}{{"\\n---\\n"}}{"apiVersion":"kubeadm.k8s.io/v1beta4","kind":"InitConfiguration","localAPIEndpoint":{"advertiseAddress":"10.0.0.10","bindPort":6443},"nodeRegistration":{"name":"cp-1"}}\' | kubeadm init phase addon kube-proxy --config /dev/stdin',
+      },
+    ],
     'fail-flag-names-no-kubeconfig': [{ on: 'ConfigMap kube-system/kube-proxy', message: 'fileMissing' }],
-    'fail-eks-mode-typo': [{ on: 'ConfigMap kube-system/kube-proxy-config', message: 'unknownMode' }],
+    'fail-eks-mode-typo': [
+      {
+        on: 'ConfigMap kube-system/kube-proxy-config',
+        message: 'unknownMode',
+        fix: "kubectl get configmap/kube-proxy-config -n kube-system -o json | sed 's|mode: iptable|mode: iptables|' | kubectl replace -f - && kubectl rollout restart daemonset/kube-proxy -n kube-system",
+      },
+    ],
     'fail-mode': [
       {
         on,
         message: 'unknownMode',
+        fix: "kubectl get configmap/kube-proxy -n kube-system -o json | sed 's|mode: bogus|mode: '<VALUE>'|' | kubectl replace -f - && kubectl rollout restart daemonset/kube-proxy -n kube-system",
         text: 'config.conf sets mode to bogus, which is not one of iptables, ipvs, nftables, kernelspace',
       },
     ],
@@ -47,6 +61,7 @@ export default defineContract(check, {
       {
         on,
         message: 'unavailableMode',
+        fix: "kubectl get configmap/kube-proxy -n kube-system -o json | sed 's|mode: nftables|mode: '<VALUE>'|' | kubectl replace -f - && kubectl rollout restart daemonset/kube-proxy -n kube-system",
         text: 'config.conf sets mode to nftables, which only kube-proxy v1.31 or newer supports',
       },
     ],
@@ -55,6 +70,7 @@ export default defineContract(check, {
       {
         on,
         message: 'invalidAddress',
+        fix: "kubectl get configmap/kube-proxy -n kube-system -o json | sed 's|bindAddress: 0\\.0\\.0\\.0\\.0|bindAddress: '<VALUE>'|' | kubectl replace -f - && kubectl rollout restart daemonset/kube-proxy -n kube-system",
         text: 'config.conf sets bindAddress to 0.0.0.0.0, which is not a valid IP address',
       },
       {
@@ -77,6 +93,7 @@ export default defineContract(check, {
       {
         on,
         message: 'wrongType',
+        fix: "kubectl get configmap/kube-proxy -n kube-system -o json | sed 's|  maxPerCore: '\\''32768'\\''|  maxPerCore: 32768|' | kubectl replace -f - && kubectl rollout restart daemonset/kube-proxy -n kube-system",
         text: 'config.conf sets ipvs.strictARP to "true", which is not a valid boolean',
       },
       {
@@ -99,6 +116,7 @@ export default defineContract(check, {
       {
         on,
         message: 'wrongType',
+        fix: "kubectl get configmap/kube-proxy -n kube-system -o json | sed 's|  min: -1|  min: '<VALUE>'|' | kubectl replace -f - && kubectl rollout restart daemonset/kube-proxy -n kube-system",
         text: 'config.conf sets iptables.masqueradeBit to 32, which is not a valid number from 0 to 31',
       },
       {
@@ -152,7 +170,7 @@ export default defineContract(check, {
       { on, message: 'notYaml', text: 'config.conf is not valid YAML: block as implicit key in line 9' },
     ],
     'fail-kubeconfig-in-place-of-config': [
-      { on, message: 'wrongKind', text: 'config.conf has kind Config instead of KubeProxyConfiguration' },
+      { on, message: 'wrongKind', fix: null, text: 'config.conf has kind Config instead of KubeProxyConfiguration' },
       { on, message: 'wrongKind' },
     ],
     'fail-only-mode': [

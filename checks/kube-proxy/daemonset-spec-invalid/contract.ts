@@ -7,12 +7,18 @@ export default defineContract(check, {
   pass: ['pass-kubeadm', 'pass-one-not-ready', 'pass-unusual-and-ready', 'pass-shell', 'pass-entrypoint-of-image'],
   fail: {
     'fail-pod-network': [
-      { on, message: 'podNetwork', text: 'does not set hostNetwork: true, so no Node gets rules for Services' },
+      {
+        on,
+        message: 'podNetwork',
+        fix: 'kubectl patch daemonset/kube-proxy -n kube-system -p \'{"spec":{"template":{"spec":{"hostNetwork":true}}}}\'',
+        text: 'does not set hostNetwork: true, so no Node gets rules for Services',
+      },
     ],
     'fail-taint-not-tolerated': [
       {
         on,
         message: 'notTolerated',
+        fix: 'kubectl patch daemonset/kube-proxy -n kube-system -p \'{"spec":{"template":{"spec":{"tolerations":[{"operator":"Exists"}]}}}}\'',
         text: 'does not tolerate the taint dedicated=db:NoSchedule, so 1 Node is without a kube-proxy',
       },
     ],
@@ -20,6 +26,7 @@ export default defineContract(check, {
       {
         on,
         message: 'otherProgram',
+        fix: 'kubectl patch daemonset/kube-proxy -n kube-system -p \'{"spec":{"template":{"spec":{"containers":[{"name":"kube-proxy","command":["/usr/local/bin/kube-proxy","--v=2","--config=/var/lib/kube-proxy/config.conf"]}]}}}}\'',
         text: 'starts /usr/local/bin/kube-proxi, which is not kube-proxy, and 1 Pod of 3 is not Ready',
       },
     ],
@@ -34,6 +41,7 @@ export default defineContract(check, {
       {
         on,
         message: 'notPrivileged',
+        fix: 'kubectl patch daemonset/kube-proxy -n kube-system -p \'{"spec":{"template":{"spec":{"containers":[{"name":"kube-proxy","securityContext":{"privileged":true,"allowPrivilegeEscalation":null}}]}}}}\'',
         text: 'runs kube-proxy without privileged: true or NET_ADMIN, and 3 Pods of 3 are not Ready',
       },
     ],

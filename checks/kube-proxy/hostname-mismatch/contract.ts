@@ -6,6 +6,13 @@ const on = 'Pod kube-system/kube-proxy-x7k2p';
 export default defineContract(check, {
   pass: ['pass-kubeadm', 'pass-literal', 'pass-upper-case', 'pass-shell'],
   fail: {
+    'fail-literal-in-template': [
+      {
+        on: 'DaemonSet kube-system/kube-proxy',
+        message: 'otherName',
+        fix: 'kubectl patch daemonset/kube-proxy -n kube-system -p \'{"spec":{"template":{"spec":{"containers":[{"name":"kube-proxy","command":["kube-proxy","--hostname-override=$(NODE_NAME)"],"env":[{"name":"NODE_NAME","value":null,"valueFrom":{"fieldRef":{"fieldPath":"spec.nodeName"},"configMapKeyRef":null,"secretKeyRef":null}}]}]}}}}\' && kubectl delete pod -n kube-system -l k8s-app=kube-proxy',
+      },
+    ],
     'fail-one-value-on-two-nodes': [
       { on: 'DaemonSet kube-system/kube-proxy', message: 'sameName' },
       { on: 'DaemonSet kube-system/kube-proxy', message: 'sameName' },

@@ -3,11 +3,14 @@ import { ConfigMap, DaemonSet, Node, Pod, Service } from 'kubefault/resources';
 import {
   condition,
   defineCheck,
+  describe,
   isInCrashLoop,
   isLeaving,
+  kubeadmAddon,
   lastLogLines,
   podsNotRunning,
   type Reader,
+  type Repair,
   toRef,
   unreadiness,
 } from 'kubefault/sdk';
@@ -46,11 +49,11 @@ export default defineCheck({
     absent: {
       text: 'does not exist, and neither static kube-proxy Pods nor a known kube-proxy replacement were found',
       confidence: 'suspected',
-      repair: 'kubeadm init phase addon kube-proxy --config FILE  # on a control plane Node',
+      repair: 'Install kube-proxy again. If another program handles Services, set the option replacement to yes.',
     },
   },
   repair:
-    'Repair what the log reports. If the DaemonSet excludes the Node: kubectl edit daemonset kube-proxy -n kube-system',
+    'Repair what the events and the log of the Pod report. If the DaemonSet excludes the Node, correct its nodeSelector or affinity.',
   causedBy: {
     ...podsNotRunning('related'),
     'workload/replica-creation-blocked': 'related',
@@ -74,7 +77,9 @@ export default defineCheck({
       const wasInstalled = get(ConfigMap, own) !== undefined;
       if (options.replacement === 'auto' && !wasInstalled && dnsUsesServices(settings, { derive, list }))
         return skip('kube-proxy is replaced: cluster DNS reaches the API server through its ClusterIP');
-      return report('absent', {}, { grace: 0, related: [partOf('ConfigMap'), partOf('ServiceAccount')] });
+      // Without the ConfigMap, the cluster may never have had kube-proxy.
+      const repair = (): Repair | undefined => (wasInstalled ? kubeadmAddon({ list }, 'kube-proxy') : undefined);
+      return report('absent', {}, { grace: 0, related: [partOf('ConfigMap'), partOf('ServiceAccount')], repair });
     }
     if (isLeaving(subject, older)) return skip('is being removed by an autoscaler or its cloud');
     const ready = condition(subject, 'Ready');
@@ -92,7 +97,16 @@ export default defineCheck({
     const problem = troubles[0]?.problem ?? (isLooping ? 'the Pod keeps crashing' : absence);
     const related = [...pods.map(toRef), own, partOf('ConfigMap'), partOf('ServiceAccount')];
     const hasHealthyPeer = (): boolean => derive(allProxies).some(pod => unreadiness(pod) === undefined);
-    const at = { since: troubles[0]?.since, related, hasHealthyPeer };
+    const fields =
+      pods.length > 0 ? ['containers', 'volumes', 'serviceAccountName'] : ['nodeSelector', 'affinity', 'tolerations'];
+    const suspect = pods[0] ?? daemonSet;
+    const at = {
+      since: troubles[0]?.since,
+      related,
+      hasHealthyPeer,
+      fields,
+      repair: () => suspect && { look: describe(suspect) },
+    };
     report('notRunning', { problem }, leftOut || isLooping ? { ...at, grace: 0 } : at);
   },
 

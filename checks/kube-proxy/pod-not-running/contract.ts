@@ -7,10 +7,19 @@ const daemonSet = 'DaemonSet kube-system/kube-proxy';
 export default defineContract(check, {
   pass: ['pass-running', 'pass-static-pods', 'pass-old-one-leaves'],
   fail: {
+    'fail-daemon-set-of-kubeadm-deleted': [
+      {
+        on: 'DaemonSet kube-system/kube-proxy',
+        message: 'absent',
+        fix: 'kubectl --kubeconfig /etc/kubernetes/admin.conf get configmap kubeadm-config kube-proxy -n kube-system -o \'go-template={{(index .items 0).data.ClusterConfiguration}}{{"\\n---\\n"}}{{index (index .items 1).data "config.conf"}}{{"\\n---\\n"}}{"apiVersion":"kubeadm.k8s.io/v1beta4","kind":"InitConfiguration","localAPIEndpoint":{"advertiseAddress":"10.0.0.10","bindPort":6443},"nodeRegistration":{"name":"cp-1"}}\' | kubeadm init phase addon kube-proxy --config /dev/stdin',
+      },
+    ],
     'fail-crash-looping': [
       {
         on,
         message: 'notRunning',
+        fix: null,
+        look: 'kubectl describe pod/kube-proxy-1 -n kube-system',
         text: 'has no Ready kube-proxy: container kube-proxy is in CrashLoopBackOff after 7 restarts',
         evidence: [
           'DaemonSet kube-proxy: 2 desired, 1 current, 1 ready',
@@ -40,6 +49,7 @@ export default defineContract(check, {
       {
         on: daemonSet,
         message: 'absent',
+        fix: null,
         text: 'does not exist, and neither static kube-proxy Pods nor a known kube-proxy replacement were found',
       },
     ],

@@ -1,6 +1,6 @@
 import { NodeSettings } from 'kubefault/documents';
 import { ConfigMap, EndpointSlice, Node, Pod, Service } from 'kubefault/resources';
-import { defineCheck, isLive, joinSome, settingsOfMachine } from 'kubefault/sdk';
+import { defineCheck, isLive, joinSome, restartProxyPod, settingsOfMachine } from 'kubefault/sdk';
 import { expectedRules, modeOf } from './facts.ts';
 
 export default defineCheck({
@@ -20,8 +20,7 @@ export default defineCheck({
   ],
   grace: '1m',
   messages: { missing: 'has no iptables rules for {count} of {all} Services with ready endpoints: {services}' },
-  repair:
-    'kubectl delete pod -n kube-system -l k8s-app=kube-proxy --field-selector spec.nodeName={object.name}  # the new Pod rewrites all rules',
+  repair: 'Restart kube-proxy on Node {object.name}, so that kube-proxy writes all rules again.',
   causedBy: {
     'kube-proxy/api-unreachable': 'same-node',
     'kube-proxy/pod-not-running': 'same-node',
@@ -59,6 +58,6 @@ export default defineCheck({
         3,
       ),
     };
-    if (missing.length > 0) report('missing', data);
+    if (missing.length > 0) report('missing', data, { repair: () => restartProxyPod(proxy) });
   },
 });

@@ -13,7 +13,14 @@ export default defineContract(check, {
     'pass-dual-stack',
   ],
   fail: {
-    'fail-ipv6-missing': [{ on, message: 'missing' }],
+    'fail-ipv6-missing': [
+      {
+        on,
+        message: 'missing',
+        fix: null,
+        look: 'kubectl logs pod/kube-proxy-x -n kube-system -c kube-proxy --tail=50',
+      },
+    ],
     'fail-chain-deleted': [{ on, message: 'missing' }],
     'fail-one-missing': [
       { on, message: 'missing', text: 'has no iptables rules for 1 of 1 Services with ready endpoints: shop/web' },

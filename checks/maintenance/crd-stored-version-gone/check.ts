@@ -1,5 +1,20 @@
 import { CustomResourceDefinition } from 'kubefault/resources';
-import { defineCheck } from 'kubefault/sdk';
+import { command, defineCheck, inOrder, json, type Repair } from 'kubefault/sdk';
+
+/** Writes all objects in the storage version, and then forgets the other versions. */
+function migrate(definition: CustomResourceDefinition): Repair | undefined {
+  const { metadata, spec: { versions = [] } = {}, status } = definition;
+  const storage = versions.find(version => version.storage)?.name;
+  const areReadable = status?.storedVersions?.every(stored => versions.some(({ name }) => name === stored));
+  if (storage === undefined || !areReadable || !versions.some(({ served }) => served)) return undefined;
+  // A pipe hides a failure of its first command, so the objects are listed once before.
+  const rewrite = command`kubectl get ${metadata.name} -A -o name && kubectl get ${metadata.name} -A -o json | kubectl replace -f -`;
+  const forget = command`kubectl patch ${definition} --subresource=status --type=merge -p ${json({ status: { storedVersions: [storage] } })}`;
+  return {
+    fix: inOrder(rewrite, forget),
+    warning: `Writes each object again as ${storage}. Fields that ${storage} lacks are lost.`,
+  };
+}
 
 export default defineCheck({
   version: 1,
@@ -21,7 +36,7 @@ export default defineCheck({
   messages: {
     gone: {
       text: 'may have objects stored as {version}, which is missing from spec.versions: such objects cannot be read',
-      repair: 'kubectl edit {object}  # add version {version} again with served: false, then rewrite all objects',
+      repair: 'Add version {version} to spec.versions again, with served: false. Then rewrite all objects.',
     },
     notServed: 'may have objects stored as {version}, which is no longer served: an update that removes it fails',
     deprecated: {
@@ -29,11 +44,11 @@ export default defineCheck({
       severity: 'low',
     },
   },
-  repair:
-    'kubectl get {object.name} -A -o json | kubectl replace -f -  # then remove the old version from status.storedVersions',
+  repair: 'Rewrite all objects, and then remove {version} from status.storedVersions.',
   causedBy: { 'access/conversion-webhook-unavailable': 'same-object' },
 
-  examine({ spec, status }, { cannotTell, options, report, skip }) {
+  examine(definition, { cannotTell, options, report, skip }) {
+    const { spec, status } = definition;
     const storedVersions = status?.storedVersions;
     if (!storedVersions) return cannotTell('does not report status.storedVersions');
     if (storedVersions.length === 0) return skip('has never stored an object');
@@ -41,7 +56,7 @@ export default defineCheck({
     if (versions.length === 0) return cannotTell('defines no version');
     for (const version of storedVersions) {
       const found = versions.find(({ name }) => name === version);
-      const at = { key: version };
+      const at = { key: version, repair: () => migrate(definition) };
       if (!found) report('gone', { version }, at);
       else if (found.storage) continue;
       else if (!found.served) report('notServed', { version }, at);

@@ -15,6 +15,7 @@ export default defineContract(check, {
       {
         on,
         message: 'notServed',
+        fix: 'kubectl get reports.example.com -A -o name && kubectl get reports.example.com -A -o json | kubectl replace -f - && kubectl patch customresourcedefinition/reports.example.com --subresource=status --type=merge -p \'{"status":{"storedVersions":["v1"]}}\'',
         text: 'may have objects stored as v1alpha1, which is no longer served: an update that removes it fails',
         evidence: ['v1: served, storage version', 'v1alpha1: not served'],
       },
@@ -23,6 +24,7 @@ export default defineContract(check, {
       {
         on,
         message: 'gone',
+        fix: null,
         text: 'may have objects stored as v1alpha1, which is missing from spec.versions: such objects cannot be read',
       },
     ],

@@ -1,4 +1,4 @@
-import { Node, Pod, Service } from 'kubefault/resources';
+import { Node, Pod, ReplicaSet, Service, StatefulSet } from 'kubefault/resources';
 import {
   allowsNode,
   condition,
@@ -13,9 +13,7 @@ import {
   untolerated,
   withNodes,
 } from 'kubefault/sdk';
-
-const repair =
-  'kubectl delete pod {pod} -n {object.namespace}  # the scheduler prefers another Node for the new Pod' as const;
+import { repairOf } from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -27,6 +25,7 @@ export default defineCheck({
   subject: Service,
   ignores: ['being-deleted'],
   reads: [Pod, Node],
+  enriches: [ReplicaSet, StatefulSet],
   options: {
     minAge: {
       description: 'Older Pods count even if no other Node was Ready when they were created',
@@ -40,17 +39,17 @@ export default defineCheck({
       default: false,
     },
   },
+  fields: ['nodeName', 'affinity', 'topologySpreadConstraints'],
   messages: {
     oneNode: {
       text: 'has all {count} Ready Pods on Node {node}, so a drain or failure of that Node causes an outage',
-      repair,
     },
     dnsOnOneNode: {
       text: 'has all {count} Ready Pods of cluster DNS on Node {node}, so a drain or failure of that Node causes an outage',
       severity: 'high',
-      repair,
     },
   },
+  repair: 'Recreate one of the Pods on another Node.',
   causedBy: { 'node/not-ready': 'related', 'maintenance/node-left-cordoned': 'cluster-wide' },
 
   examine(service, { cannotTell, derive, list, older, options, report, settings, skip }) {
@@ -87,11 +86,11 @@ export default defineCheck({
     const message = isDnsService(service, settings, { derive }) ? 'dnsOnOneNode' : 'oneNode';
     report(
       message,
-      { count: pods.length, node, pod: pod.metadata.name },
+      { count: pods.length, node },
       {
         since,
         related: withNodes(pods),
-        repair: ownerOf(pod) ? undefined : 'Recreate one of the Pods on another Node.',
+        repair: reader => repairOf(pod, reader),
       },
     );
   },

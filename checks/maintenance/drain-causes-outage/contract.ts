@@ -4,6 +4,14 @@ import check from './check.ts';
 export default defineContract(check, {
   pass: ['pass-two-nodes'],
   fail: {
+    'fail-deployment': [{ on: 'Service shop/cart', message: 'oneNode', fix: 'kubectl delete pod/cart-1 -n shop' }],
+    'fail-template-names-node': [
+      {
+        on: 'Service shop/cart',
+        message: 'oneNode',
+        fix: 'kubectl patch deployment/cart -n shop -p \'{"spec":{"template":{"spec":{"nodeName":null}}}}\'',
+      },
+    ],
     'fail-one-node': [
       {
         on: 'Service shop/cart',

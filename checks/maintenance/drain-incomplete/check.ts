@@ -2,6 +2,7 @@ import { EventsOf } from 'kubefault/documents';
 import { Node, Pod, PodDisruptionBudget } from 'kubefault/resources';
 import { cordonedSince, defineCheck, isCordoned, later, plural, toRef } from 'kubefault/sdk';
 import { budgetsOver, evictable, evictionsOf, linesOfDrain, whyItStays } from './facts.ts';
+import { repairOf } from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -29,13 +30,12 @@ export default defineCheck({
     },
     deleting: {
       text: 'is being drained for deletion, with {pods} left: {reasons}',
-      repair:
-        'kubectl drain {object.name} --ignore-daemonsets --dry-run=server --timeout=10s  # lists the Pods that block the drain',
+      repair: 'Remove what keeps the Pods on the Node.',
     },
     notDrained: 'is cordoned and not drained, with {pods} left: {reasons}',
   },
   repair:
-    'kubectl drain {object.name} --ignore-daemonsets --timeout=10m  # or end the maintenance: kubectl uncordon {object.name}',
+    'Remove what keeps the Pods on the Node, and drain the Node again. If the maintenance is over, uncordon the Node.',
   causedBy: {
     'maintenance/pdb-exhausted': 'related',
     'maintenance/pdb-blocks-all-evictions': 'related',
@@ -62,6 +62,7 @@ export default defineCheck({
         dataWith(() => []),
         {
           since,
+          repair: () => repairOf(node, remaining, { list }),
           *related(reader) {
             yield* first.map(toRef);
             yield* first.flatMap(pod => budgetsOver(pod, reader)).map(toRef);

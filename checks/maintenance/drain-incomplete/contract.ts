@@ -19,6 +19,8 @@ export default defineContract(check, {
       {
         on,
         message: 'remain',
+        fix: null,
+        look: 'kubectl get pods -A -o wide --field-selector spec.nodeName=worker-1',
         text: 'is cordoned and partly drained, with 1 Pod left: covered by PodDisruptionBudget web, which allows no eviction',
         evidence: [
           'Pod shop/cart-1: still Terminating',

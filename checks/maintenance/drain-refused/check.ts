@@ -1,5 +1,5 @@
 import { Pod } from 'kubefault/resources';
-import { defineCheck, formatDuration, hasRollout, ownerOf } from 'kubefault/sdk';
+import { command, defineCheck, formatDuration, hasRollout, ownerOf } from 'kubefault/sdk';
 
 /** The volumes of a Pod and of a Job are immutable. */
 const recreate = 'If the data matters, recreate the Pod with a PersistentVolumeClaim instead of emptyDir.';
@@ -29,12 +29,11 @@ export default defineCheck({
   messages: {
     alone: {
       text: 'has no controller: kubectl drain {node} cannot delete the Pod without --force, and nothing recreates the Pod',
-      repair:
-        'kubectl get {object} -o yaml > pod.yaml  # write a Deployment from this file before anybody runs kubectl drain --force',
+      repair: 'Write a Deployment for this Pod before anybody drains the Node by force.',
     },
     localData: 'has emptyDir data that a drain of Node {node} deletes: {volumes}',
   },
-  repair: 'kubectl edit {object}  # if the data matters, use a PersistentVolumeClaim instead of emptyDir',
+  repair: 'If the data matters, use a PersistentVolumeClaim instead of emptyDir.',
 
   examine(pod, { cannotTell, older, options, report, settings, skip }) {
     const { annotations, creationTimestamp, namespace = '' } = pod.metadata;
@@ -54,6 +53,10 @@ export default defineCheck({
     if (ownerOf(pod)) return;
     if (!creationTimestamp) return cannotTell('has no creationTimestamp');
     if (!older(creationTimestamp, options.minAge)) return skip(`is younger than ${formatDuration(options.minAge)}`);
-    report('alone', { node }, { since: creationTimestamp });
+    report(
+      'alone',
+      { node },
+      { since: creationTimestamp, repair: () => ({ look: command`kubectl get ${pod} -o yaml` }) },
+    );
   },
 });

@@ -10,6 +10,8 @@ export default defineContract(check, {
       {
         on,
         message: 'alone',
+        fix: null,
+        look: 'kubectl get pod/cart -n shop -o yaml',
         text: 'has no controller: kubectl drain worker-1 cannot delete the Pod without --force, and nothing recreates the Pod',
       },
     ],

@@ -1,6 +1,6 @@
 import { EventsOf } from 'kubefault/documents';
 import { CronJob, Job } from 'kubefault/resources';
-import { defineCheck, formatEvent, longestPause, type Reader, toRef } from 'kubefault/sdk';
+import { defineCheck, describe, formatEvent, longestPause, patch, type Reader, type Ref, toRef } from 'kubefault/sdk';
 
 /** The commands of etcd, of k3s and RKE2, of Talos and of OpenShift. A command in a script can have several lines. */
 const savingCommands = [
@@ -51,8 +51,7 @@ export default defineCheck({
       repair: 'Set spec.suspend of the CronJob to false.',
     },
   },
-  repair:
-    'kubectl create job --from=cronjob/{object.name} -n {object.namespace} etcd-backup-now  # the log of the Job shows the error',
+  repair: 'Correct the error in the log of the last Job, and start a new Job from the CronJob.',
   causedBy: { 'workload/job-failed': 'related', 'workload/cronjob-not-running': 'same-object' },
 
   examine(cronJob, { cannotTell, older, options, report, skip }) {
@@ -65,12 +64,19 @@ export default defineCheck({
     // A quarter of the interval is added for the backup itself.
     const limit = Math.max(options.maxAge, 1.25 * (longestPause(spec?.schedule) ?? 0));
     if (!older(from, limit)) return;
+    const jobsOf = ({ list }: Pick<Reader<typeof Job>, 'list'>): readonly Ref[] =>
+      list(Job, { namespace: metadata.namespace ?? '', owner: toRef(cronJob) }).map(toRef);
     const at = {
       since: from,
-      related: ({ list }: Pick<Reader<typeof Job>, 'list'>) =>
-        list(Job, { namespace: metadata.namespace ?? '', owner: toRef(cronJob) }).map(toRef),
+      repair: ({ list }: Pick<Reader<typeof Job>, 'list'>) => ({ look: describe(jobsOf({ list }).at(-1) ?? cronJob) }),
+      related: jobsOf,
     };
-    if (spec?.suspend) report('suspended', { last: last ?? 'its creation' }, at);
+    if (spec?.suspend)
+      report(
+        'suspended',
+        { last: last ?? 'its creation' },
+        { ...at, repair: () => ({ fix: patch(cronJob, { spec: { suspend: false } }) }) },
+      );
     else if (last) report('stale', { last }, at);
     else report('never', {}, at);
   },

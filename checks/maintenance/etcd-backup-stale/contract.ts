@@ -7,7 +7,7 @@ export default defineContract(check, {
   pass: ['pass-last-night', 'pass-weekly', 'pass-new', 'pass-monthly', 'pass-quarterly', 'pass-hourly'],
   fail: {
     'fail-other-commands': [
-      { on: 'CronJob backup/script', message: 'stale' },
+      { on: 'CronJob backup/script', message: 'stale', fix: null, look: 'kubectl describe cronjob/script -n backup' },
       { on: 'CronJob backup/k3s', message: 'stale' },
       { on: 'CronJob backup/talos', message: 'stale' },
       { on: 'CronJob backup/openshift', message: 'stale' },
@@ -21,7 +21,12 @@ export default defineContract(check, {
       },
     ],
     'fail-suspended': [
-      { on, message: 'suspended', text: 'is suspended, and has not backed up etcd since 2025-12-30T02:01:00Z' },
+      {
+        on,
+        message: 'suspended',
+        fix: 'kubectl patch cronjob/etcd-backup -n kube-system -p \'{"spec":{"suspend":false}}\'',
+        text: 'is suspended, and has not backed up etcd since 2025-12-30T02:01:00Z',
+      },
     ],
     'fail-by-command': [{ on: 'CronJob kube-system/nightly', message: 'never', text: 'has never backed up etcd' }],
     'fail-named-in-options': [{ on: 'CronJob backup/nightly', message: 'stale' }],

@@ -18,7 +18,8 @@ export default defineCheck({
   reads: [Lease],
   documents: [EarlierLease],
   messages: { wentBack: 'has lost changes: etcd is at revision {now}, but was at revision {before} at {time}' },
-  repair: 'Restart all components. Restore again: etcdutl snapshot restore --bump-revision 1000000000 --mark-compacted',
+  repair:
+    'Restart all components and controllers. Or restore the snapshot again, with the flags --bump-revision and --mark-compacted.',
 
   examine(_, { cannotTell, list, read, report, skip }) {
     const leases = namespaces.flatMap(namespace => list(Lease, { namespace }).slice(0, maxPerNamespace));

@@ -1,6 +1,7 @@
 import { EtcdSnapshots } from 'kubefault/documents';
-import { Node } from 'kubefault/resources';
+import { Node, Pod } from 'kubefault/resources';
 import { defineCheck, isControlPlaneNode, machineOf, needsPrivilegedPods, whyNoScriptRunsOn } from 'kubefault/sdk';
+import { repairOf } from './repair.ts';
 
 export default defineCheck({
   version: 2,
@@ -12,11 +13,11 @@ export default defineCheck({
   subject: Node,
   ignores: ['being-deleted'],
   documents: [EtcdSnapshots],
+  enriches: [Pod],
   messages: {
     broken: 'has an etcd snapshot that cannot be restored: {file} ({bytes} bytes) is truncated or corrupt',
   },
-  repair:
-    'etcdctl snapshot save NEW_FILE && etcdutl snapshot status NEW_FILE  # on Node {object.name}. Keep {file} until NEW_FILE is valid',
+  repair: 'Save a new snapshot under another name. Keep {file} until the new snapshot is valid.',
 
   examine(node, { cannotTell, read, report, skip }) {
     if (!isControlPlaneNode(node)) return skip('is not a control plane Node');
@@ -27,6 +28,8 @@ export default defineCheck({
     const snapshots = read(EtcdSnapshots, key);
     if (!snapshots) return skip(needsPrivilegedPods);
     if (snapshots.length === 0) return skip('has no etcd snapshot in the usual directories');
-    for (const { bytes, file, isWhole } of snapshots) if (!isWhole) report('broken', { file, bytes }, { key: file });
+    for (const { bytes, file, isWhole } of snapshots)
+      if (!isWhole)
+        report('broken', { file, bytes }, { key: file, repair: reader => repairOf(node.metadata.name, file, reader) });
   },
 });

@@ -1,10 +1,12 @@
 import { CronJob, Job, Pod } from 'kubefault/resources';
 import {
   type Container,
+  changePods,
   defineCheck,
   lastingContainers,
   madeByOther,
   podSpecOf,
+  type Repair,
   wantsPods,
   workloads,
 } from 'kubefault/sdk';
@@ -28,12 +30,13 @@ export default defineCheck({
   reference: 'https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination',
   subject: [Pod, ...workloads, Job, CronJob],
   ignores: ['finished', 'being-deleted'],
+  fields: ['terminationGracePeriodSeconds', 'preStop'],
   messages: {
     hookTooLong:
       'has terminationGracePeriodSeconds {grace}, but the preStop hook of container {container} sleeps for {sleep}s',
     none: 'has terminationGracePeriodSeconds 0, so two Pods with the same name can run at the same time',
   },
-  repair: 'kubectl edit {object}  # raise terminationGracePeriodSeconds to cover the preStop hook and the shutdown',
+  repair: 'Raise terminationGracePeriodSeconds to cover the preStop hook and the shutdown.',
 
   examine(object, { cannotTell, report, skip }) {
     const made = madeByOther(object);
@@ -42,11 +45,14 @@ export default defineCheck({
     const spec = podSpecOf(object);
     if (!spec?.containers?.length) return cannotTell('has no containers');
     const grace = spec.terminationGracePeriodSeconds ?? 30;
-    if (grace === 0 && object.kind === 'StatefulSet') return report('none', {});
+    // The program gets the default of 30 seconds after the longest hook.
+    const terminationGracePeriodSeconds = 30 + Math.max(0, ...lastingContainers(spec).map(sleepBeforeStop));
+    const repair = (): Repair => changePods(object, { terminationGracePeriodSeconds });
+    if (grace === 0 && object.kind === 'StatefulSet') return report('none', {}, { repair });
     for (const container of lastingContainers(spec)) {
       const sleep = sleepBeforeStop(container);
       const { name = '' } = container;
-      if (sleep > 0 && sleep >= grace) report('hookTooLong', { grace, container: name, sleep }, { key: name });
+      if (sleep > 0 && sleep >= grace) report('hookTooLong', { grace, container: name, sleep }, { key: name, repair });
     }
   },
 });

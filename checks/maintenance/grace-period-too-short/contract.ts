@@ -8,10 +8,17 @@ export default defineContract(check, {
       {
         on: 'Deployment shop/cart',
         message: 'hookTooLong',
+        fix: 'kubectl patch deployment/cart -n shop -p \'{"spec":{"template":{"spec":{"terminationGracePeriodSeconds":45}}}}\'',
         text: 'has terminationGracePeriodSeconds 10, but the preStop hook of container cart sleeps for 15s',
       },
     ],
-    'fail-default-grace': [{ on: 'Pod shop/cart', message: 'hookTooLong' }],
+    'fail-default-grace': [
+      {
+        on: 'Pod shop/cart',
+        message: 'hookTooLong',
+        fix: 'kubectl get pod/cart -n shop -o json | kubectl patch --local -f - -p \'{"spec":{"nodeName":null,"ephemeralContainers":null,"terminationGracePeriodSeconds":60}}\' -o json | kubectl replace --force -f -',
+      },
+    ],
     'fail-sleep-action': [{ on: 'CronJob shop/report', message: 'hookTooLong' }],
     'fail-no-time': [
       {

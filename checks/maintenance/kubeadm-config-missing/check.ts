@@ -1,5 +1,5 @@
 import { ConfigMap, Pod } from 'kubefault/resources';
-import { defineCheck, parseYaml } from 'kubefault/sdk';
+import { command, defineCheck, input, kubeadmNode, onNode, parseYaml, type Repair } from 'kubefault/sdk';
 
 /** The ConfigMaps of kubeadm by name, each with the key that kubeadm reads. */
 const keys: ReadonlyMap<string, string> = new Map([
@@ -23,11 +23,10 @@ export default defineCheck({
     keyMissing: 'has no key {key}, so kubeadm upgrade and kubeadm join fail',
     invalid: {
       text: 'is not valid YAML, so kubeadm upgrade and kubeadm join fail: {error} in line {line}',
-      repair: 'kubectl edit {object}  # correct line {line} of the text under {key}',
+      repair: 'Correct line {line} of the text under {key}.',
     },
   },
-  repair:
-    'kubeadm init phase upload-config all --config FILE  # on a control plane Node, with the original configuration',
+  repair: 'Upload the configuration with which the cluster was created or last upgraded.',
 
   examine(configMap, { absent, list, report, skip }) {
     const { namespace, name } = configMap?.metadata ?? absent ?? {};
@@ -40,7 +39,14 @@ export default defineCheck({
         Object.keys(annotations).some(annotation => annotation.startsWith('kubeadm.kubernetes.io/')),
       );
       if (!isOfKubeadm) return skip('is not needed: kubeadm did not create the control plane');
-      return configMap ? report('keyMissing', { key }) : report('missing', {});
+      const repair = (): Repair | undefined => {
+        const node = kubeadmNode({ list });
+        const part = name === 'kubeadm-config' ? 'kubeadm' : 'kubelet';
+        const upload = command`kubeadm init phase upload-config ${part} --config ${input('FILE')}`;
+        const warning = 'Settings that the file lacks get their defaults at the next upgrade or join.';
+        return node === undefined ? undefined : { fix: onNode(node, upload), warning };
+      };
+      return configMap ? report('keyMissing', { key }, { repair }) : report('missing', {}, { repair });
     }
     // The text of kubelet-config stays masked.
     const parsed = name === 'kubeadm-config' ? parseYaml(data[key] ?? '') : undefined;

@@ -7,6 +7,13 @@ const kubelet = 'ConfigMap kube-system/kubelet-config';
 export default defineContract(check, {
   pass: ['pass-complete'],
   fail: {
+    'fail-kubeadm-config-deleted': [
+      {
+        on: 'ConfigMap kube-system/kubeadm-config',
+        message: 'missing',
+        fix: 'kubeadm init phase upload-config kubeadm --config <FILE>',
+      },
+    ],
     'fail-missing': [
       {
         on: kubeadm,
@@ -31,6 +38,7 @@ export default defineContract(check, {
   },
   notApplicable: ['na-other-installer'],
   healthyWithout: {
+    'Pod metadata.annotations.**': 'kubeadm did not create a control plane without its annotations',
     'Pod metadata.annotations': 'the annotation shows that kubeadm created the control plane',
   },
 });

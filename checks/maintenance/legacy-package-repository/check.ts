@@ -1,6 +1,6 @@
 import { NodeSettings } from 'kubefault/documents';
 import { Node } from 'kubefault/resources';
-import { defineCheck, minorVersion, settingsOfMachine } from 'kubefault/sdk';
+import { command, defineCheck, minorVersion, onNode, type Repair, settingsOfMachine } from 'kubefault/sdk';
 
 /** These repositories get no new versions. */
 const frozen = /apt\.kubernetes\.io|yum\.kubernetes\.io|packages\.cloud\.google\.com\/(?:apt|yum)/;
@@ -22,8 +22,7 @@ export default defineCheck({
       severity: 'high',
     },
   },
-  repair:
-    'Use https://pkgs.k8s.io/core:/stable:/v1.MINOR/deb/ in /etc/apt/sources.list.d on Node {object.name}, then: apt-get update',
+  repair: 'Use the repository of pkgs.k8s.io for the wanted minor version on Node {object.name}, with its signing key.',
 
   examine(node, { cannotTell, derive, read, report, settings: { targetVersion }, skip }) {
     const settings = settingsOfMachine(node, { cannotTell, derive, read, skip });
@@ -31,14 +30,19 @@ export default defineCheck({
     const sources = settings.packageSources?.split('\n') ?? [];
     if (sources.length === 0) return skip('has no Kubernetes package repository');
     const source = sources.find(line => frozen.test(line));
-    if (source) report('frozen', { source: urlIn(source) });
+    const repair = (): Repair => {
+      const folder = sources.some(line => line.startsWith('baseurl')) ? '/etc/yum.repos.d' : '/etc/apt';
+      const files = ['*.list', '*.sources', '*.repo'].map(files => command`--include=${files}`);
+      return { look: onNode(node.metadata.name, command`grep -rlE ${files} ${'kubernetes|k8s'} ${folder}`) };
+    };
+    if (source) report('frozen', { source: urlIn(source) }, { repair });
     const target = minorVersion(targetVersion);
     // CRI-O has a repository for each minor version, too. A mirror may have all versions in one repository.
     const ofMinor = sources.filter(line => /\/v1\.\d+\b/.test(line) && !line.includes('cri-o'));
     const [other] = ofMinor;
     const isOffered = ofMinor.some(line => new RegExp(`/v1\\.${target}\\b`).test(line));
     if (target !== undefined && other && !isOffered && !source)
-      report('otherMinor', { source: urlIn(other), version: `v1.${target}` });
+      report('otherMinor', { source: urlIn(other), version: `v1.${target}` }, { repair });
   },
 });
 

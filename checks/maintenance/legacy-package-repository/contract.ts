@@ -6,7 +6,14 @@ const on = 'Node cp-1';
 export default defineContract(check, {
   pass: ['pass-community', 'pass-planned-version-offered', 'pass-mirror'],
   fail: {
-    'fail-only-cri-o': [{ on, message: 'otherMinor' }],
+    'fail-only-cri-o': [
+      {
+        on,
+        message: 'otherMinor',
+        fix: null,
+        look: "grep -rlE '--include=*.list' '--include=*.sources' '--include=*.repo' 'kubernetes|k8s' /etc/apt",
+      },
+    ],
     'fail-frozen': [
       { on, message: 'frozen', text: 'uses a frozen legacy repository for Kubernetes packages: apt.kubernetes.io/' },
     ],

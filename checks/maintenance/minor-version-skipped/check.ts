@@ -21,7 +21,7 @@ export default defineCheck({
     },
     kubeletsTooOld: {
       text: 'the planned version {target} exceeds the supported version skew for {kubelets} (oldest: v1.{oldest})',
-      repair: 'Upgrade the kubelets of these Nodes first: {nodes}',
+      repair: 'Upgrade the kubelets of these Nodes first: {nodes}.',
     },
   },
   causedBy: { 'maintenance/version-skew-kubelet': 'related' },

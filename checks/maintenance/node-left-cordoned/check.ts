@@ -1,5 +1,5 @@
 import { Node, Pod } from 'kubefault/resources';
-import { cordonedSince, defineCheck, isCordoned, isLive, ownerOf, plural } from 'kubefault/sdk';
+import { command, cordonedSince, defineCheck, isCordoned, isLive, ownerOf, plural } from 'kubefault/sdk';
 
 /** Components of Kubernetes that write the spec of a Node, and never cordon the Node. */
 const controllers = /^kube-|^kubelet$|controller-manager$/;
@@ -24,13 +24,24 @@ export default defineCheck({
     },
   },
   messages: { cordoned: 'is cordoned (SchedulingDisabled), and accepts no new Pods' },
-  repair: 'kubectl uncordon {object.name}',
+  repair: 'If the maintenance is over, uncordon the Node.',
 
   examine(node, { options, report }) {
     if (!isCordoned(node)) return;
     const annotations = Object.keys(node.metadata.annotations ?? {});
     if (options.ignoreAnnotations.some(key => annotations.includes(key))) return;
-    report('cordoned', {}, { since: cordonedSince(node), path: ['spec', 'unschedulable'] });
+    report(
+      'cordoned',
+      {},
+      {
+        since: cordonedSince(node),
+        path: ['spec', 'unschedulable'],
+        repair: () => ({
+          fix: command`kubectl uncordon ${node.metadata.name}`,
+          warning: 'New Pods can run on the Node, so its maintenance must be over.',
+        }),
+      },
+    );
   },
 
   evidence(node, { list }) {

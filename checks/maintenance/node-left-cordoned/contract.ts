@@ -13,6 +13,7 @@ export default defineContract(check, {
       {
         on: 'Node worker-1',
         message: 'cordoned',
+        fix: 'kubectl uncordon worker-1',
         text: 'is cordoned (SchedulingDisabled), and accepts no new Pods',
         evidence: ['2 Pods on the Node, 1 of them DaemonSet or static Pods', 'allocatable: CPU 4, memory 8Gi'],
       },
@@ -20,7 +21,7 @@ export default defineContract(check, {
     'fail-no-time-on-taint': cordoned,
     'fail-no-taint': cordoned,
     'fail-other-annotation': cordoned,
-    'fail-drain-blocked': [{ on: 'Node kind-worker', message: 'cordoned' }],
+    'fail-drain-blocked': [{ on: 'Node kind-worker', message: 'cordoned', fix: 'kubectl uncordon kind-worker' }],
   },
   notApplicable: ['na-being-deleted'],
   inconclusive: [

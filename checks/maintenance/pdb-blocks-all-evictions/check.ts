@@ -2,17 +2,19 @@ import { Node, type Pod, PodDisruptionBudget } from 'kubefault/resources';
 import {
   allowanceOf,
   budgeted,
+  command,
   defineCheck,
   formatBudget,
   formatReadiness,
   isLiftedByOperator,
+  mergePatch,
   ownerOf,
   plural,
   podsUnder,
 } from 'kubefault/sdk';
 import { drainAhead, involved, isDrainStuck, overlapOf } from './facts.ts';
 
-const keepOne = 'kubectl delete pdb BUDGET -n {object.namespace}  # keep only one of {budgets}';
+const keepOne = 'Keep only one of {budgets}, or change their selectors.';
 const inOwner =
   'Add a replica, or relax the budget in the object that owns {object.name}. Its operator undoes a patch.';
 
@@ -45,8 +47,7 @@ export default defineCheck({
       repair: keepOne,
     },
   },
-  repair:
-    'kubectl patch pdb {object.name} -n {object.namespace} --type=merge -p \'{"spec":{"minAvailable":{min},"maxUnavailable":{max}}}\'  # one eviction at a time',
+  repair: 'Add a replica, or let the budget allow one eviction.',
 
   examine(budget, { get, list, older, report, settings, skip }) {
     const pods = podsUnder(budget, { list });
@@ -55,8 +56,14 @@ export default defineCheck({
     if (wanted === 0 && pods.every(ownerOf)) return skip('the workloads of its Pods are scaled to 0');
     const drainOf = (some: readonly Pod[]): string | undefined => drainAhead(some, settings.targetVersion, { list });
     // `maxUnavailable` counts only Pods that have a controller.
-    const limits = pods.every(ownerOf) ? { min: 'null', max: 1 } : { min: pods.length - 1, max: 'null' };
-    const data = { limit, ...limits };
+    const spec = pods.every(ownerOf)
+      ? { minAvailable: null, maxUnavailable: 1 }
+      : { minAvailable: pods.length - 1, maxUnavailable: null };
+    const warning =
+      pods.length > 1
+        ? 'A drain can then evict one Pod at a time.'
+        : 'A drain can then evict the only Pod, which causes an outage.';
+    const data = { limit };
     if (evictions === 0 && isLiftedByOperator(budget, pods, { list }) && !isDrainStuck(pods, { list }, older))
       skip('is lifted by its operator when a Node is drained');
     else if (evictions === 0) {
@@ -64,6 +71,7 @@ export default defineCheck({
         ? (['ofOperator', 'ofOperatorDrain'] as const)
         : (['blocksAll', 'blocksDrain'] as const);
       report(plain, data, {
+        repair: () => (ownerOf(budget) ? undefined : { fix: mergePatch(budget, { spec }), warning }),
         related: reader => involved(pods, [], reader),
         instead: (drain = drainOf(pods)) => (drain ? [urgent, { ...data, drain }] : undefined),
       });
@@ -73,9 +81,11 @@ export default defineCheck({
     const overlap = {
       pods: plural(shared.length, 'Pod'),
       others: others.map(({ metadata }) => metadata.name).join(', '),
-      budgets: [budget, ...others].map(({ metadata }) => metadata.name).join(','),
+      budgets: [budget, ...others].map(({ metadata }) => metadata.name).join(', '),
     };
     report('overlaps', overlap, {
+      fields: ['selector'],
+      repair: () => ({ look: command`kubectl get poddisruptionbudgets -n ${budget.metadata.namespace ?? ''}` }),
       related: reader => involved(shared, others, reader),
       instead: (drain = drainOf(shared)) => (drain ? ['overlapsDrain', { ...overlap, drain }] : undefined),
     });

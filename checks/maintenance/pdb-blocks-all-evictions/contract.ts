@@ -20,6 +20,7 @@ export default defineContract(check, {
       {
         on,
         message: 'blocksAll',
+        fix: 'kubectl patch poddisruptionbudget/web -n shop --type=merge -p \'{"spec":{"minAvailable":null,"maxUnavailable":1}}\'',
         text: 'allows no eviction even if all Pods are healthy: minAvailable 1 of 1 desired Pod',
         evidence: [
           'status: 1 of 1 expected Pod healthy, 1 desired; 0 evictions allowed',
@@ -48,7 +49,13 @@ export default defineContract(check, {
     ],
     'fail-empty-selector': [{ on, message: 'blocksAll' }],
     'fail-surge-pod-beside': [{ on, message: 'blocksAll' }],
-    'fail-bare-pod': [{ on, message: 'blocksAll' }],
+    'fail-bare-pod': [
+      {
+        on,
+        message: 'blocksAll',
+        fix: 'kubectl patch poddisruptionbudget/web -n shop --type=merge -p \'{"spec":{"minAvailable":0,"maxUnavailable":null}}\'',
+      },
+    ],
     'fail-bare-pods-by-percentage': [
       {
         on,
@@ -77,6 +84,8 @@ export default defineContract(check, {
       {
         on,
         message: 'overlaps',
+        fix: null,
+        look: 'kubectl get poddisruptionbudgets -n shop',
         text: 'shares 3 Pods with PodDisruptionBudget all, and a Pod with more than one PodDisruptionBudget cannot be evicted',
       },
       { on: 'PodDisruptionBudget shop/all', message: 'overlaps' },
@@ -90,7 +99,7 @@ export default defineContract(check, {
       { on: 'PodDisruptionBudget shop/all', message: 'overlapsDrain' },
     ],
     'fail-drain-blocked': [{ on: 'PodDisruptionBudget drain-blocked/cart', message: 'blocksDrain' }],
-    'fail-primary-without-ready-replica': [{ on: 'Cluster shop/db', message: 'ofOperator' }],
+    'fail-primary-without-ready-replica': [{ on: 'Cluster shop/db', message: 'ofOperator', fix: null }],
     'fail-operator-does-not-move-primary': [{ on: 'Cluster shop/db', message: 'ofOperatorDrain' }],
     'fail-bare-pod-beside-workload-at-zero': [
       {

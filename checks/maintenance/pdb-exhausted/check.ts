@@ -4,13 +4,16 @@ import {
   budgeted,
   condition,
   defineCheck,
+  describe,
   excerpt,
   formatBudget,
   formatReadiness,
   isInCrashLoop,
   isReady,
+  mergePatch,
   podsNotRunning,
   podsUnder,
+  type Repair,
 } from 'kubefault/sdk';
 import { suspectAmong, unhealthyAmong } from './facts.ts';
 
@@ -29,13 +32,11 @@ export default defineCheck({
   messages: {
     exhausted: {
       text: 'currently allows no eviction: {healthy} of {wanted} Pods are healthy, and {desired} must be healthy{policy}',
-      repair: 'kubectl describe {suspect} -n {object.namespace}  # the last events show the problem',
+      repair: 'Repair the Pods that are missing or not Ready.',
     },
     notCounted: 'allows no eviction, because the disruption controller cannot count its Pods (SyncFailed): {reason}',
   },
-  // An integer `minAvailable` counts all Pods, whatever controls them.
-  repair:
-    'kubectl patch pdb {object.name} -n {object.namespace} --type=merge -p \'{"spec":{"minAvailable":{min},"maxUnavailable":null}}\'',
+  repair: 'Set minAvailable to a whole number, or let the budget select only Pods whose controller can be scaled.',
   causedBy: {
     ...podsNotRunning('selector'),
     'workload/replica-creation-blocked': 'selector',
@@ -52,8 +53,10 @@ export default defineCheck({
     const at = { related: unhealthyAmong(pods) };
     // If the controller cannot count the Pods, observedGeneration keeps its old value, or stays unset.
     if (reason === 'SyncFailed') {
-      const data = { reason: excerpt(message), min: pods.length - 1 };
-      return report('notCounted', data, at);
+      // An integer `minAvailable` counts all Pods, whatever controls them.
+      const fix = mergePatch(budget, { spec: { minAvailable: pods.length - 1, maxUnavailable: null } });
+      const warning = 'A drain can then evict one Pod at a time. The number does not follow the replicas.';
+      return report('notCounted', { reason: excerpt(message) }, { ...at, repair: () => ({ fix, warning }) });
     }
     if (status?.expectedPods === undefined || (status.observedGeneration ?? 0) < (metadata.generation ?? 1))
       return cannotTell('the disruption controller has not updated its status');
@@ -65,8 +68,9 @@ export default defineCheck({
     const policy = isLenient ? '; Pods that are not Ready can still be evicted' : '';
     if (healthy >= wanted) return;
     const loops = pods.some(pod => !isReady(pod) && isInCrashLoop(pod, older));
-    const data = { healthy, wanted, desired, policy, suspect: suspectAmong(pods) };
-    report('exhausted', data, loops ? { ...at, grace: 0 } : at);
+    const data = { healthy, wanted, desired, policy };
+    const repair = (): Repair => ({ look: describe(suspectAmong(pods) ?? budget) });
+    report('exhausted', data, { ...at, repair, ...(loops && { grace: 0 }) });
   },
 
   evidence: (budget, { list }) => [formatBudget(budget), ...podsUnder(budget, { list }).map(formatReadiness)],

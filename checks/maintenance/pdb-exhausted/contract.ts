@@ -10,6 +10,8 @@ export default defineContract(check, {
       {
         on,
         message: 'exhausted',
+        fix: null,
+        look: 'kubectl describe pod/web-5d8f6-c -n shop',
         text: 'currently allows no eviction: 2 of 3 Pods are healthy, and 2 must be healthy',
         evidence: [
           'status: 2 of 3 expected Pods healthy, 2 desired; 0 evictions allowed',
@@ -34,7 +36,13 @@ export default defineContract(check, {
     'fail-stateful-set': [{ on, message: 'exhausted' }],
     'fail-bare-pods': [{ on, message: 'exhausted' }],
     'fail-pod-lost-its-owner': [{ on, message: 'exhausted' }],
-    'fail-never-counted': [{ on, message: 'notCounted' }],
+    'fail-never-counted': [
+      {
+        on,
+        message: 'notCounted',
+        fix: 'kubectl patch poddisruptionbudget/web -n shop --type=merge -p \'{"spec":{"minAvailable":1,"maxUnavailable":null}}\'',
+      },
+    ],
     'fail-not-counted': [
       {
         on,

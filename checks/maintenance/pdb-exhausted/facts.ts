@@ -3,14 +3,10 @@ import { isReady, ownerOf, type Ref, toRef } from 'kubefault/sdk';
 
 const isUnready = (pod: Pod): boolean => !isReady(pod);
 
-/**
- * The object whose events report why a healthy Pod is missing, as an argument of kubectl: `pod/web-1`. If all Pods are
- * Ready, the controller lacks a Pod: `replicaset/web-5f7d`.
- */
-export function suspectAmong(pods: readonly Pod[]): string {
+/** The object whose events report why a healthy Pod is missing. If all Pods are Ready, their controller lacks a Pod. */
+export function suspectAmong(pods: readonly Pod[]): Ref | undefined {
   const pod = pods.find(isUnready) ?? pods[0];
-  const owner = pod && !isUnready(pod) ? ownerOf(pod) : undefined;
-  return owner ? `${owner.kind.toLowerCase()}/${owner.name}` : `pod/${pod?.metadata.name}`;
+  return pod && ((isUnready(pod) ? undefined : ownerOf(pod)) ?? toRef(pod));
 }
 
 /** A PodDisruptionBudget can cover thousands of Pods. A finding names only this many Pods. */

@@ -1,6 +1,15 @@
 import { earlier } from 'kubefault/documents';
 import { Pod } from 'kubefault/resources';
-import { componentOf, defineCheck, prefetch, staticComponents, toRef } from 'kubefault/sdk';
+import {
+  componentOf,
+  defineCheck,
+  kubeadmNode,
+  prefetch,
+  type Repair,
+  restartStaticPods,
+  staticComponents,
+  toRef,
+} from 'kubefault/sdk';
 import { dataDir, startOf } from './facts.ts';
 
 const EarlierPod = earlier(Pod);
@@ -30,10 +39,10 @@ export default defineCheck({
       confidence: 'suspected',
     },
   },
-  repair: 'Restart the static Pod: move /etc/kubernetes/manifests/{component}.yaml on Node {node} away for a minute.',
+  repair: 'Restart {component} on Node {node}.',
   causedBy: { 'maintenance/etcd-revision-regression': 'cluster-wide' },
 
-  examine(pod, { cannotTell, derive, options, read, report, skip }) {
+  examine(pod, { cannotTell, derive, list, options, read, report, skip }) {
     const component = componentOf(pod);
     if (!component || !users.includes(component)) return skip('is not a component that caches objects');
     const members = derive(staticComponents).get('etcd') ?? [];
@@ -56,6 +65,10 @@ export default defineCheck({
     if (Date.parse(started) + options.slack >= Date.parse(restored)) return;
     const { nodeName: node = '(none)' } = pod.spec ?? {};
     const data = { started, restored, component, node };
-    report('stale', data, { since: restored, related: moved.map(toRef) });
+    const repair = (): Repair | undefined =>
+      kubeadmNode({ list }) === undefined
+        ? undefined
+        : { fix: restartStaticPods(node, [component]), warning: `Restarts ${component} on this Node.` };
+    report('stale', data, { since: restored, related: moved.map(toRef), repair });
   },
 });

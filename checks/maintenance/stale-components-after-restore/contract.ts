@@ -6,6 +6,13 @@ const on = 'Pod kube-system/kube-apiserver-cp-1';
 export default defineContract(check, {
   pass: ['pass-restarted-too', 'pass-only-etcd-restarted', 'pass-same-time', 'pass-new-member', 'pass-flag-added'],
   fail: {
+    'fail-kubeadm': [
+      {
+        on: 'Pod kube-system/kube-apiserver-cp-1',
+        message: 'stale',
+        fix: "crictl ps -q --name '^(kube-apiserver)$' | xargs -r crictl stop",
+      },
+    ],
     'fail-folder-changed': [
       {
         on,

@@ -21,12 +21,11 @@ export default defineCheck({
   messages: {
     mixed: {
       text: 'runs mixed Kubernetes versions: {versions}',
-      repair:
-        'Upgrade these Nodes to {newest}: {behind}. With kubeadm: kubeadm upgrade node, then upgrade the kubelet package.',
+      repair: 'Upgrade these Nodes to {newest}: {behind}.',
     },
     kubeadmConfig: {
       text: 'runs API server {server}, but kubeadm-config has kubernetesVersion {config}',
-      repair: 'kubeadm upgrade apply {version}  # on a control plane Node. Finishes the upgrade, and is safe to repeat',
+      repair: 'Run the upgrade of kubeadm to {version} again on a control plane Node. That is safe to repeat.',
     },
   },
   causedBy: {
@@ -47,16 +46,27 @@ export default defineCheck({
     const newest = parts.reduce((a, b) =>
       (minorSkew(b.version, a.version) || b.version.patch - a.version.patch) > 0 ? b : a,
     );
+    const highest = parts
+      .filter(({ name }) => name !== 'kubelet')
+      .map(({ version }) => version)
+      .reduce((a, b) => ((minorSkew(b, a) || b.patch - a.patch) > 0 ? b : a));
     const older = parts.filter(part => text(part) !== text(newest));
     // The versions differ since the first control plane container with the newest version started.
     const since = parts
       .filter(part => text(part) === text(newest))
       .flatMap(({ started }) => started ?? [])
       .toSorted()[0];
+    // No kubelet may be newer than the API server. Such a kubelet has the wrong version, not all other parts.
+    const ahead = parts.filter(
+      ({ version }) =>
+        minorSkew(version, highest) > 0 ||
+        (whole && minorSkew(version, highest) === 0 && version.patch > highest.patch),
+    );
     const related = older.flatMap(({ of }) => of ?? []).slice(0, 50);
     if (older.length > 0) {
       const data = { versions: describeParts(parts, whole), behind: nameNodes(older), newest: text(newest) };
-      report('mixed', data, { since, related });
+      const advice = `Install the kubelet of ${formatVersion(highest, whole)}, which the control plane has, on these Nodes: ${nameNodes(ahead)}.`;
+      report('mixed', data, { since, related, repair: () => (ahead.length > 0 ? { advice } : undefined) });
     }
     if (unknown.length > 0) cannotTell(`the version of ${unknown.slice(0, 3).join(', ')} cannot be read`);
 

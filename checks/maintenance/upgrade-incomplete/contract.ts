@@ -13,6 +13,13 @@ export default defineContract(check, {
     'pass-old-node-being-deleted',
   ],
   fail: {
+    'fail-one-kubelet-ahead': [
+      {
+        on: 'Cluster cluster',
+        message: 'mixed',
+        advice: 'Install the kubelet of v1.34, which the control plane has, on these Nodes: worker-2.',
+      },
+    ],
     'fail-old-kubelets': [
       {
         on,
@@ -48,5 +55,5 @@ export default defineContract(check, {
     'Pod metadata.labels': 'a Pod without the label is not a control plane component',
     'Pod metadata.labels.component': 'a Pod without the label is not a control plane component',
   },
-  options: { 'fail-patches-compared': { ignorePatch: false } },
+  options: { 'fail-patches-compared': { ignorePatch: false }, 'fail-one-kubelet-ahead': { grace: '0s' } },
 });

@@ -1,4 +1,4 @@
-import { Cluster, Pod } from 'kubefault/resources';
+import { Cluster, ConfigMap, Pod } from 'kubefault/resources';
 import {
   apiServers,
   componentOf,
@@ -9,6 +9,7 @@ import {
   minorSkew,
   versionOfImage,
 } from 'kubefault/sdk';
+import { repairOf } from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -20,16 +21,18 @@ export default defineCheck({
   subject: Pod,
   ignores: ['finished', 'being-deleted'],
   reads: [Cluster],
+  enriches: [ConfigMap],
+  keeps: ['ConfigMap kube-system/kubeadm-config data.ClusterConfiguration'],
   messages: {
     newer: {
       text: 'runs {component} {version}, which is newer than its API server {server}',
       severity: 'high',
-      repair: 'Upgrade the API server to {version} first. With kubeadm: kubeadm upgrade apply {version}',
+      repair: 'Run {component} {server} on Node {node}. If an upgrade is under way, upgrade the API server first.',
     },
     tooOld: 'runs {component} {version}, {behind} behind its API server {server}; the supported version skew is 1',
     serversApart: 'runs {component} {version}, {behind} behind API server {server}; the supported version skew is 1',
   },
-  repair: 'kubeadm upgrade node  # on {node}. Upgrades the control plane there',
+  repair: 'Finish the upgrade of the control plane on Node {node}, one minor version at a time.',
 
   examine(pod, { cannotTell, derive, list, report, skip }) {
     const component = componentOf(pod);
@@ -54,9 +57,13 @@ export default defineCheck({
       server => server.pod.spec?.nodeName === node,
     )?.version;
     const { lowest, highest } = local ? { lowest: local, highest: local } : servers;
-    if (minorSkew(version, lowest) > 0) return report('newer', { ...data, server: formatVersion(lowest) });
+    const at = {
+      repair: (reader: Parameters<typeof repairOf>[3]) => local && repairOf(component, node, local, reader),
+    };
+    if (minorSkew(version, lowest) > 0) return report('newer', { ...data, server: formatVersion(lowest) }, at);
     const behind = minorSkew(highest, version);
-    if (behind > 1) report('tooOld', { ...data, behind: `${behind} minor versions`, server: formatVersion(highest) });
+    if (behind > 1)
+      report('tooOld', { ...data, behind: `${behind} minor versions`, server: formatVersion(highest) }, at);
   },
 
   evidence: (_, { list }) =>

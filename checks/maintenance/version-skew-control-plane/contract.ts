@@ -6,6 +6,13 @@ const on = 'Pod kube-system/kube-scheduler-cp-1';
 export default defineContract(check, {
   pass: ['pass-one-behind', 'pass-upgrade-under-way', 'pass-managed-api-server', 'pass-second-node-first'],
   fail: {
+    'fail-kubeadm': [
+      {
+        on: 'Pod kube-system/kube-scheduler-cp-1',
+        message: 'tooOld',
+        fix: 'cp --backup=numbered /etc/kubernetes/manifests/kube-scheduler.yaml /root/ && kubectl --kubeconfig /etc/kubernetes/admin.conf get configmap kubeadm-config -n kube-system -o \'go-template={{.data.ClusterConfiguration}}{{"\\n---\\n"}}{"apiVersion":"kubeadm.k8s.io/v1beta4","kind":"InitConfiguration","localAPIEndpoint":{"advertiseAddress":"10.0.0.10","bindPort":6443},"nodeRegistration":{"name":"cp-1"}}\' | kubeadm init phase control-plane scheduler --config /dev/stdin',
+      },
+    ],
     'fail-newer': [
       {
         on,

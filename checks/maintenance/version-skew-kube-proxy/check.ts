@@ -1,11 +1,15 @@
 import { Cluster, DaemonSet, Pod } from 'kubefault/resources';
 import {
   apiServers,
+  changeProxy,
+  command,
   defineCheck,
   excerpt,
   formatVersion,
+  input,
   minorSkew,
   plural,
+  type Repair,
   versionOfImage,
   wantsPods,
 } from 'kubefault/sdk';
@@ -28,12 +32,12 @@ export default defineCheck({
       default: 3,
     },
   },
+  fields: ['image'],
   messages: {
     newer: 'runs kube-proxy {version}, which is newer than API server {server}',
     tooOld: 'runs kube-proxy {version}, {behind} behind API server {server}; the supported version skew is {limit}',
   },
-  repair:
-    'kubectl set image {object} kube-proxy=IMAGE  # the image of kube-proxy {server} from the same registry. On a managed cluster, upgrade the add-on',
+  repair: 'Run kube-proxy {server}. On a managed cluster, upgrade the add-on.',
 
   examine(set, { cannotTell, derive, options, report, skip }) {
     const { metadata, spec } = set;
@@ -48,11 +52,23 @@ export default defineCheck({
     if (!servers) return cannotTell('the version of an API server cannot be read');
     const { lowest, highest } = servers;
     const found = formatVersion(version);
-    if (minorSkew(version, lowest) > 0) return report('newer', { version: found, server: formatVersion(lowest) });
+    const repair = (): Repair => {
+      // A vendor adds a suffix or a digest, which differs for each version.
+      const isUpstream = image?.endsWith(`:${found}`);
+      const right = isUpstream ? `${image?.slice(0, -found.length)}${formatVersion(lowest)}` : input('IMAGE');
+      const name = (containers.find(({ name }) => name === 'kube-proxy') ?? containers[0])?.name ?? '';
+      return changeProxy(set, command`kubectl set image ${set} ${name}=${right}`);
+    };
+    if (minorSkew(version, lowest) > 0)
+      return report('newer', { version: found, server: formatVersion(lowest) }, { repair });
     const skew = minorSkew(highest, version);
     const limit = version.minor < 25 ? Math.min(2, options.maxMinorBehind) : options.maxMinorBehind;
     if (skew <= limit) return;
-    report('tooOld', { version: found, behind: plural(skew, 'minor version'), server: formatVersion(highest), limit });
+    report(
+      'tooOld',
+      { version: found, behind: plural(skew, 'minor version'), server: formatVersion(highest), limit },
+      { repair },
+    );
   },
 
   evidence: ({ spec }) => (spec?.template?.spec?.containers ?? []).map(({ name, image }) => `${name}: ${image}`),

@@ -17,6 +17,7 @@ export default defineContract(check, {
       {
         on,
         message: 'newer',
+        fix: 'kubectl set image daemonset/kube-proxy -n kube-system kube-proxy=registry.k8s.io/kube-proxy:v1.34.0',
         text: 'runs kube-proxy v1.35.0, which is newer than API server v1.34.0',
         evidence: ['kube-proxy: registry.k8s.io/kube-proxy:v1.35.0'],
       },

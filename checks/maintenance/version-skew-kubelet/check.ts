@@ -37,8 +37,7 @@ export default defineCheck({
     newer: {
       text: 'runs kubelet {kubelet}, which is newer than API server {server}',
       severity: 'high',
-      repair:
-        'Upgrade the control plane to {kubelet}. With kubeadm, on its first Node: kubeadm upgrade apply {kubelet}',
+      repair: 'Drain Node {object.name}, and install the kubelet of {server}, or replace the Node.',
     },
     tooOld: 'runs kubelet {kubelet}, {behind} behind API server {server}; the supported version skew is {limit}',
     atLimit: {
@@ -46,8 +45,7 @@ export default defineCheck({
       severity: 'low',
     },
   },
-  repair:
-    'kubectl drain {object.name} --ignore-daemonsets  # then upgrade its kubelet to {server}, and uncordon the Node',
+  repair: 'Drain Node {object.name}, upgrade its kubelet to {server}, and uncordon the Node.',
   causedBy: {
     'maintenance/drain-incomplete': 'same-node',
     'maintenance/legacy-package-repository': 'same-node',
