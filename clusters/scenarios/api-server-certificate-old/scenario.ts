@@ -32,5 +32,10 @@ export default defineScenario({
   fails: { 'access/api-server-cert-expiring': [{ on: 'Cluster cluster', message: 'endsSoon' }] },
   // The API server reads a changed certificate within a minute, without a restart.
   fault: ({ onNode }) => onNode('control-plane', age),
+  works: ({ onNode }) =>
+    onNode(
+      'control-plane',
+      'openssl s_client -connect 127.0.0.1:6443 </dev/null | openssl x509 -noout -checkend 8640000',
+    ),
   repair: ({ onNode }) => onNode('control-plane', `cat /var/tmp/apiserver.crt > ${pki}/apiserver.crt`),
 });

@@ -1,4 +1,5 @@
 import { type BrokenCluster, defineScenario } from 'kubefault/testing';
+import { resolvesServices } from '../add-ons-work.ts';
 
 const scale =
   (replicas: number) =>
@@ -11,5 +12,6 @@ export default defineScenario({
     'dns/service-no-endpoints': [{ on: 'Service kube-system/kube-dns', message: 'tooFewReady' }],
   },
   fault: scale(0),
+  works: resolvesServices,
   repair: scale(2),
 });

@@ -1,4 +1,5 @@
 import { defineScenario } from 'kubefault/testing';
+import { resolvesServices } from '../add-ons-work.ts';
 
 const coredns = 'Deployment kube-system/coredns';
 const deployment = ['-n', 'kube-system', 'patch', 'deployment', 'coredns', '--type=json', '-p'];
@@ -14,5 +15,6 @@ export default defineScenario({
   },
   mayFail: { 'workload/container-start-error': 'some versions of the container runtime report the refusal themselves' },
   fault: ({ kubectl }) => kubectl([...deployment, JSON.stringify([{ op: 'remove', path }])]),
+  works: resolvesServices,
   repair: ({ kubectl }) => kubectl([...deployment, JSON.stringify([{ op: 'add', path, value: ['NET_BIND_SERVICE'] }])]),
 });

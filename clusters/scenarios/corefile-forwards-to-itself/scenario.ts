@@ -1,4 +1,5 @@
 import { type BrokenCluster, defineScenario } from 'kubefault/testing';
+import { resolvesServices } from '../add-ons-work.ts';
 import { changeCorefile } from '../change-corefile.ts';
 
 const coredns = 'Deployment kube-system/coredns';
@@ -23,5 +24,6 @@ export default defineScenario({
     'workload/replicas-unavailable': [{ on: coredns, message: 'none' }],
   },
   fault: forwardTo('127.0.0.1'),
+  works: resolvesServices,
   repair: forwardTo('/etc/resolv.conf'),
 });

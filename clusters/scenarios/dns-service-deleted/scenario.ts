@@ -1,4 +1,5 @@
 import { defineScenario } from 'kubefault/testing';
+import { resolvesServices } from '../add-ons-work.ts';
 
 /** The kubelets of kind have this address, so the new Service needs it too. */
 const service = `
@@ -21,5 +22,6 @@ export default defineScenario({
   title: 'The Service of cluster DNS is deleted',
   fails: { 'dns/resources-missing': [{ on: 'Service kube-system/kube-dns', message: 'noService' }] },
   fault: ({ kubectl }) => kubectl(['-n', 'kube-system', 'delete', 'service', 'kube-dns']),
+  works: resolvesServices,
   repair: ({ kubectl }) => kubectl(['-n', 'kube-system', 'apply', '-f', '-'], service),
 });

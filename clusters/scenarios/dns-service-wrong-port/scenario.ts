@@ -1,4 +1,5 @@
 import { type BrokenCluster, defineScenario } from 'kubefault/testing';
+import { resolvesServices } from '../add-ons-work.ts';
 
 const on = 'Service kube-system/kube-dns';
 
@@ -17,5 +18,6 @@ export default defineScenario({
     'service/target-port-mismatch': [{ on, message: 'undeclared' }],
   },
   fault: leadTo(5353),
+  works: resolvesServices,
   repair: leadTo(53),
 });

@@ -5,4 +5,6 @@ export default defineScenario({
   fails: {
     'dns/host-network-dns-policy': [{ on: 'Deployment host-network-without-cluster-dns/agent', message: 'asksNode' }],
   },
+  works: ({ kubectl, namespace }) =>
+    kubectl(['exec', 'deployment/agent', '--', 'nslookup', '-type=a', `collector.${namespace}.svc.cluster.local`]),
 });

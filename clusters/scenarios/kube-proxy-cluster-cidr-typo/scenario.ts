@@ -1,4 +1,5 @@
 import { type BrokenCluster, defineScenario } from 'kubefault/testing';
+import { proxyWorksOn } from '../add-ons-work.ts';
 
 const configMap = ['--namespace', 'kube-system', 'get', 'configmap', 'kube-proxy', '-o', 'json'];
 
@@ -14,5 +15,6 @@ export default defineScenario({
   title: 'The clusterCIDR of kube-proxy is not the range of the Pods',
   fails: { 'kube-proxy/cluster-cidr-mismatch': [{ on: 'ConfigMap kube-system/kube-proxy', message: 'outside' }] },
   fault: setRange('10.244.0.0/16', '10.224.0.0/16'),
+  works: proxyWorksOn('worker2'),
   repair: setRange('10.224.0.0/16', '10.244.0.0/16'),
 });

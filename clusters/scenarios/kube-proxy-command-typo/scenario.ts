@@ -1,4 +1,5 @@
 import { type BrokenCluster, defineScenario } from 'kubefault/testing';
+import { proxyWorksOn } from '../add-ons-work.ts';
 
 const system = ['--namespace', 'kube-system'];
 
@@ -27,5 +28,6 @@ export default defineScenario({
     'workload/daemonset-unavailable': [{ on: 'DaemonSet kube-system/kube-proxy', message: 'short' }],
   },
   fault: cluster => renameProgram(cluster, 'kube-proxi', 'OnDelete'),
+  works: proxyWorksOn('worker2'),
   repair: cluster => renameProgram(cluster, 'kube-proxy', 'RollingUpdate'),
 });

@@ -1,4 +1,5 @@
 import { type BrokenCluster, defineScenario } from 'kubefault/testing';
+import { proxyWorksOn } from '../add-ons-work.ts';
 
 const system = ['--namespace', 'kube-system'];
 
@@ -18,5 +19,8 @@ export default defineScenario({
   fails: { 'kube-proxy/healthz-failing': [{ on: 'Node <worker2>', message: 'refused' }] },
   allow: ['node-proxy'],
   fault: cluster => setAddress(cluster, '', hidden),
+  works: async cluster =>
+    (await proxyWorksOn('worker2')(cluster)) !== false &&
+    cluster.onNode('worker', `curl -fsS http://${cluster.name}-worker2:10256/healthz`),
   repair: cluster => setAddress(cluster, hidden, ''),
 });

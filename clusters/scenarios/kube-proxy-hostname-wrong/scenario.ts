@@ -1,4 +1,5 @@
 import { type BrokenCluster, defineScenario } from 'kubefault/testing';
+import { proxyWorksOn } from '../add-ons-work.ts';
 
 const system = ['--namespace', 'kube-system'];
 
@@ -24,5 +25,6 @@ export default defineScenario({
   title: 'On a worker, kube-proxy gets the name of its Pod as --hostname-override',
   fails: { 'kube-proxy/hostname-mismatch': [{ on: 'DaemonSet kube-system/kube-proxy', message: 'otherField' }] },
   fault: cluster => takeNameFrom(cluster, 'metadata.name', 'OnDelete'),
+  works: proxyWorksOn('worker2'),
   repair: cluster => takeNameFrom(cluster, 'spec.nodeName', 'RollingUpdate'),
 });

@@ -1,4 +1,5 @@
 import { type BrokenCluster, defineScenario } from 'kubefault/testing';
+import { proxyWorksOn } from '../add-ons-work.ts';
 
 const system = ['--namespace', 'kube-system'];
 
@@ -29,6 +30,7 @@ export default defineScenario({
     };
     await eventually('the new Pod backs off', backsOff);
   },
+  works: proxyWorksOn('worker2'),
   repair: cluster => setMode(cluster, 'iptabels', 'iptables'),
 });
 

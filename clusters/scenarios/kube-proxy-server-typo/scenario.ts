@@ -1,4 +1,5 @@
 import { type BrokenCluster, defineScenario } from 'kubefault/testing';
+import { proxyWorksOn } from '../add-ons-work.ts';
 
 const system = ['--namespace', 'kube-system'];
 
@@ -34,5 +35,6 @@ export default defineScenario({
       return false;
     });
   },
+  works: proxyWorksOn('worker2'),
   repair: cluster => setPort(cluster, 6444, 6443),
 });

@@ -1,4 +1,5 @@
 import { defineScenario } from 'kubefault/testing';
+import { resolvesServices } from '../add-ons-work.ts';
 
 const rewrite = (from: string, to: string): string =>
   `sed -i 's/^- ${from}$/- ${to}/' /var/lib/kubelet/config.yaml && systemctl restart kubelet`;
@@ -8,5 +9,6 @@ export default defineScenario({
   fails: { 'dns/kubelet-dns-settings-mismatch': [{ on: 'Node <worker>', message: 'otherServer' }] },
   allow: ['node-proxy'],
   fault: ({ onNode }) => onNode('worker', rewrite('10.96.0.10', '10.96.0.99')),
+  works: resolvesServices,
   repair: ({ onNode }) => onNode('worker', rewrite('10.96.0.99', '10.96.0.10')),
 });

@@ -5,4 +5,5 @@ export default defineScenario({
   fails: {
     'access/service-account-forbidden': [{ on: 'Deployment role-lacks-verb/cart', message: 'forbidden' }],
   },
+  works: ({ kubectl, namespace }) => kubectl(['get', 'services', `--as=system:serviceaccount:${namespace}:default`]),
 });

@@ -5,4 +5,5 @@ export default defineScenario({
   fails: {
     'dns/search-path-broken': [{ on: 'Deployment search-domains-forgotten/cart', message: 'notSearched' }],
   },
+  works: ({ kubectl }) => kubectl(['exec', 'deployment/cart', '--', 'sh', '-c', 'nslookup -type=a stock | grep Name:']),
 });

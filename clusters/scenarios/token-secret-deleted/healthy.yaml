@@ -1,3 +1,7 @@
+apiVersion: v1
+kind: ServiceAccount
+metadata: { name: cart }
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata: { name: cart }
@@ -14,7 +18,7 @@ spec:
           imagePullPolicy: IfNotPresent
           command: [httpd, -f, -p, '8080']
           env:
-            - name: GREETING
+            - name: TOKEN
               valueFrom: { secretKeyRef: { name: cart-token-n4wwv, key: token } }
           ports: [{ name: http, containerPort: 8080 }]
           resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }
@@ -22,5 +26,5 @@ spec:
 ---
 apiVersion: v1
 kind: Secret
-metadata: { name: cart-token-n4wwv }
-stringData: { token: hello }
+metadata: { name: cart-token-n4wwv, annotations: { kubernetes.io/service-account.name: cart } }
+type: kubernetes.io/service-account-token

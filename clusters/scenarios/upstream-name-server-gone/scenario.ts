@@ -1,4 +1,5 @@
 import { type BrokenCluster, defineScenario } from 'kubefault/testing';
+import { resolvesServices } from '../add-ons-work.ts';
 
 const system = ['--namespace', 'kube-system'];
 
@@ -16,5 +17,6 @@ export default defineScenario({
   mayFail: { 'workload/application-error-logs': 'CoreDNS reports each lookup without an answer' },
   allow: ['probe'],
   fault: cluster => forward(cluster, '/etc/resolv.conf', '192.0.2.1'),
+  works: resolvesServices,
   repair: cluster => forward(cluster, '192.0.2.1', '/etc/resolv.conf'),
 });
