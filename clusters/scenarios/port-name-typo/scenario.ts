@@ -6,4 +6,6 @@ export default defineScenario({
     'service/named-target-port-unresolved': [{ on: 'Service port-name-typo/cart', message: 'unresolved' }],
     'service/target-port-mismatch': [{ on: 'Service port-name-typo/cart', message: 'unresolved' }],
   },
+  works: ({ kubectl }) =>
+    kubectl(['exec', 'deployment/cart', '--', 'sh', '-c', 'wget -q -O- http://cart/ 2>&1 | grep HTTP/']),
 });

@@ -5,4 +5,6 @@ export default defineScenario({
   fails: {
     'service/target-port-mismatch': [{ on: 'Service wrong-target-port/cart', message: 'undeclared' }],
   },
+  works: ({ kubectl }) =>
+    kubectl(['exec', 'deployment/cart', '--', 'sh', '-c', 'wget -q -O- http://cart/ 2>&1 | grep HTTP/']),
 });
