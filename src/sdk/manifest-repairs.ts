@@ -1,3 +1,4 @@
+import type { VitalComponent } from '../documents/control-plane-machines.ts';
 import type { PodLog } from '../documents/pod-log.ts';
 import type { Pod } from '../resources/pod.ts';
 import { type Command, command, onNode, type Repair } from './commands.ts';
@@ -105,6 +106,11 @@ export function repairComponent(pod: Pod, reader: Pick<Reader<never, typeof PodL
 export const showComponentLogs = (component: string, previous = false): Command =>
   command`kubectl logs -n kube-system -l component=${component} --tail=30 --prefix --ignore-errors ${previous && command`--previous`}`;
 
-/** Shows the end of the log files of a component on a Node. The command needs no API server. */
-export const showLogFiles = (node: string, component: string): Command =>
-  onNode(node, command`find /var/log/pods -path ${`*/kube-system_${component}-*.log`} -exec tail -n 20 {} +`);
+/** Shows the end of the log files of etcd or of the API server on a Node. The command needs no API server. */
+export const showLogFiles = (node: string, component: VitalComponent): Command =>
+  onNode(
+    node,
+    component === 'etcd'
+      ? command`tail -n 20 /var/log/pods/kube-system_etcd-*/*/*.log`
+      : command`tail -n 20 /var/log/pods/kube-system_kube-apiserver-*/*/*.log`,
+  );

@@ -31,7 +31,7 @@ export default defineContract(check, {
         message: 'noEtcd',
         text: 'cannot use etcd at https://127.0.0.1:2379: connection error: connection refused',
         fix: null,
-        look: "find /var/log/pods -path '*/kube-system_etcd-*.log' -exec tail -n 20 {} +",
+        look: 'tail -n 20 /var/log/pods/kube-system_etcd-*/*/*.log',
       },
     ],
     'fail-external-etcd': [
@@ -39,7 +39,7 @@ export default defineContract(check, {
         on: server,
         message: 'noEtcd',
         fix: null,
-        look: "find /var/log/pods -path '*/kube-system_kube-apiserver-*.log' -exec tail -n 20 {} +",
+        look: 'tail -n 20 /var/log/pods/kube-system_kube-apiserver-*/*/*.log',
       },
     ],
     'fail-balancer-stopped': [

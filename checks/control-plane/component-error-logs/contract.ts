@@ -12,7 +12,7 @@ export default defineContract(check, {
         message: 'refusesPeers',
         text: 'does not listen, and its kubelet is silent: etcd-cp-2 logs "connection refused" for 10.0.0.1:2380',
         fix: null,
-        look: "find /var/log/pods -path '*/kube-system_etcd-*.log' -exec tail -n 20 {} +",
+        look: 'tail -n 20 /var/log/pods/kube-system_etcd-*/*/*.log',
       },
     ],
     'fail-wording-of-v1-35': [

@@ -1,17 +1,8 @@
 import { ControlPlaneMachines, vitalComponents } from 'kubefault/documents';
 import { Cluster, Node } from 'kubefault/resources';
-import { defineCheck, etcdComplaintOn, excerpt, joinSome, showJournal, staticPodOn } from 'kubefault/sdk';
+import { defineCheck, etcdComplaintOn, excerpt, joinSome, type Repair, staticPodOn } from 'kubefault/sdk';
 import { expiredFiles, isExpected, missingFiles, silentMachines, stoppedUnit, unknownFlag } from './facts.ts';
-import {
-  correctFlag,
-  correctPath,
-  findManifest,
-  renewCertificates,
-  resume,
-  showFile,
-  startContainer,
-  startUnit,
-} from './repair.ts';
+import * as repairs from './repair.ts';
 
 export default defineCheck({
   version: 1,
@@ -75,29 +66,27 @@ export default defineCheck({
   examine(cluster, { cannotTell, list, read, report }) {
     for (const machine of silentMachines(cluster, { cannotTell, list, read })) {
       const { node, stopped, folder = '/etc/kubernetes/manifests', kubeletFailure } = machine;
-      const onNode = { on: { kind: 'Node', name: node } };
+      const onNode = (repair: () => Repair) => ({ on: { kind: 'Node', name: node }, repair });
       if (stopped) {
-        report('nodeStopped', { state: stopped, node }, { ...onNode, repair: () => startContainer(machine) });
+        report(
+          'nodeStopped',
+          { state: stopped, node },
+          onNode(() => repairs.startContainer(machine)),
+        );
         continue;
       }
       const expired = expiredFiles(machine);
-      if (expired.length > 0)
-        report(
-          'certificatesExpired',
-          { files: joinSome(expired, 3), node },
-          { ...onNode, repair: () => renewCertificates(node, folder, expired) },
-        );
+      const renew = onNode(() => repairs.renewCertificates(node, folder, expired));
+      if (expired.length > 0) report('certificatesExpired', { files: joinSome(expired, 3), node }, renew);
 
       const expected = vitalComponents.filter(component => isExpected(machine, component));
       const absent = expected.filter(component => machine[component]?.process === 'absent');
       const unit = stoppedUnit(machine, absent);
       const reason = unit?.unit === 'kubelet' && kubeletFailure ? `: ${excerpt(kubeletFailure, 300)}` : '';
-      if (unit)
-        report(
-          'unitStopped',
-          { ...unit, components: absent.join(' and '), reason, node },
-          { ...onNode, repair: () => startUnit(node, unit) },
-        );
+      if (unit) {
+        const start = onNode(() => repairs.startUnit(node, unit));
+        report('unitStopped', { ...unit, components: absent.join(' and '), reason, node }, start);
+      }
 
       // During an outage, control-plane/api-server-down reports an API server that has ended because of etcd.
       const isEtcdReported =
@@ -107,42 +96,26 @@ export default defineCheck({
         const { process, manifests = [], log, kubeletError } = found;
         const [first] = manifests;
         const { file = `${folder}/${component}.yaml`, error } = manifests.find(({ pod }) => pod) ?? first ?? {};
-        const at = { on: staticPodOn(machine, component) };
+        const on = staticPodOn(machine, component);
+        const at = (build: repairs.OfComponent, path = file) => ({ on, repair: () => build(machine, component, path) });
         const data = { component, node, file, folder };
         const flag = unknownFlag(found);
         const missing = missingFiles(found);
         for (const { message, ...names } of missing)
-          report(
-            message,
-            { ...data, ...names },
-            { ...at, key: names.path, repair: () => correctPath(machine, component, names.path) },
-          );
-        if (flag)
-          report(
-            'unknownFlag',
-            { ...data, ...flag },
-            { ...at, repair: () => correctFlag(machine, component, flag.file) },
-          );
-        else if (process === 'frozen') report('frozen', data, { ...at, repair: () => resume(node, component) });
+          report(message, { ...data, ...names }, { ...at(repairs.correctPath, names.path), key: names.path });
+        if (flag) report('unknownFlag', { ...data, ...flag }, at(repairs.correctFlag, flag.file));
+        else if (process === 'frozen') report('frozen', data, at(repairs.resume));
         else if (process === undefined) cannotTell(`Node ${node} does not show whether ${component} runs`);
         else if (process === 'running' || missing.length > 0 || unit?.unit === component) continue;
-        else if (!first) report('manifestMissing', data, { ...at, repair: () => findManifest(node, component) });
-        else if (error) report('manifestBroken', { ...data, error }, { ...at, repair: () => showFile(node, file) });
+        else if (!first) report('manifestMissing', data, at(repairs.findManifest));
+        else if (error) report('manifestBroken', { ...data, error }, at(repairs.showFile));
         // The stopped kubelet or container runtime is the cause. The log only explains the last exit.
         else if (unit) continue;
         else if (kubeletError)
-          report(
-            'notStarted',
-            { ...data, line: excerpt(kubeletError, 400) },
-            { ...at, repair: () => ({ look: showJournal(node, 'kubelet') }) },
-          );
+          report('notStarted', { ...data, line: excerpt(kubeletError, 400) }, at(repairs.showKubelet));
         else if (component === 'kube-apiserver' && isEtcdReported && etcdComplaintOn(machine)) continue;
         else if (log?.end && !log.isOutdated)
-          report(
-            'ended',
-            { ...data, line: excerpt(log.end, 400) },
-            { ...at, repair: () => correctFlag(machine, component, file) },
-          );
+          report('ended', { ...data, line: excerpt(log.end, 400) }, at(repairs.correctFlag));
         else cannotTell(`${component} does not run on Node ${node}, and no log names a reason yet`);
       }
     }

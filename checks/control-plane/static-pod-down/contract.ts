@@ -80,7 +80,7 @@ export default defineContract(check, {
         on: server,
         message: 'fileMissing',
         fix: null,
-        look: "find /var/log/pods -path '*/kube-system_kube-apiserver-*.log' -exec tail -n 20 {} +",
+        look: 'tail -n 20 /var/log/pods/kube-system_kube-apiserver-*/*/*.log',
       },
     ],
     'fail-file-not-mounted': [{ on: server, message: 'fileNotMounted' }],
@@ -94,7 +94,7 @@ export default defineContract(check, {
         message: 'ended',
         text: 'has ended, and its log says: failed to open database: invalid database',
         fix: null,
-        look: "find /var/log/pods -path '*/kube-system_etcd-*.log' -exec tail -n 20 {} +",
+        look: 'tail -n 20 /var/log/pods/kube-system_etcd-*/*/*.log',
       },
     ],
     'fail-time-refused': [

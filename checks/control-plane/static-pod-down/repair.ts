@@ -12,6 +12,9 @@ import {
   showLogFiles,
 } from 'kubefault/sdk';
 
+/** Builds the repair of one component. `path` is its manifest, or the file that the finding names. */
+export type OfComponent = (machine: ControlPlaneMachine, component: VitalComponent, path: string) => Repair;
+
 export const startContainer = ({ node, stopped }: ControlPlaneMachine): Repair => ({
   fix: command`docker ${stopped === 'paused' ? 'unpause' : 'start'} ${node}`,
   warning: 'If kind uses podman or nerdctl, name that program instead of docker.',
@@ -26,13 +29,15 @@ export const startUnit = (
   look: showJournal(node, unit),
 });
 
-export const resume = (node: string, component: string): Repair => ({
+export const resume: OfComponent = ({ node }, component) => ({
   fix: onNode(node, command`pkill -CONT -x ${component}`),
 });
 
-export const showFile = (node: string, file: string): Repair => ({ look: onNode(node, command`cat -n ${file}`) });
+export const showKubelet: OfComponent = ({ node }) => ({ look: showJournal(node, 'kubelet') });
 
-export const findManifest = (node: string, component: string): Repair => ({
+export const showFile: OfComponent = ({ node }, _, file) => ({ look: onNode(node, command`cat -n ${file}`) });
+
+export const findManifest: OfComponent = ({ node }, component) => ({
   look: onNode(node, command`find /etc /root /home /tmp /var/tmp -name ${`${component}.yaml*`}`),
 });
 

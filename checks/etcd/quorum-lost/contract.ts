@@ -11,7 +11,7 @@ export default defineContract(check, {
         text: 'its etcd has no quorum: etcd runs on Node cp-1, but cannot elect a leader',
         evidence: ['cp-1: prober detected unhealthy status: connection refused'],
         fix: null,
-        look: "find /var/log/pods -path '*/kube-system_etcd-*.log' -exec tail -n 20 {} +",
+        look: 'tail -n 20 /var/log/pods/kube-system_etcd-*/*/*.log',
       },
     ],
   },

@@ -27,7 +27,7 @@ export default defineContract(check, {
       {
         on,
         message: 'anyone',
-        fix: "cp --backup=numbered /etc/kubernetes/manifests/etcd.yaml /root/ && sed -i 's|^\\( *\\)- etcd$|&\\n\\1- --peer-trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt|; s|--peer-client-cert-auth=true|--peer-client-cert-auth=true|' /etc/kubernetes/manifests/etcd.yaml",
+        fix: "cp --backup=numbered /etc/kubernetes/manifests/etcd.yaml /root/ && sed -i 's|^\\( *\\)- etcd$|&\\n\\1- --peer-trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt|' /etc/kubernetes/manifests/etcd.yaml",
       },
     ],
     'fail-no-key': [

@@ -42,7 +42,7 @@ export default defineCheck({
     const { internal, flannel } = derive(nodesByAddress);
     const othersAt = (nodes: readonly Node[] = []): readonly Node[] =>
       nodes.filter(({ metadata }) => metadata.name !== node.metadata.name);
-    const repair = (): Repair => ({ look: lookOnMachine(node, command`ip -brief address`) });
+    const repair = (): Repair => ({ look: lookOnMachine(node, command`ip -brief addr`) });
     for (const address of providedAddressesOf(node)) {
       const others = addresses.includes(address) ? [] : othersAt(internal.get(address));
       const names = others.map(({ metadata }) => metadata.name).join(', ');

@@ -16,7 +16,7 @@ export default defineContract(check, {
         message: 'shared',
         text: 'has the same InternalIP 10.0.2.15 as worker-2',
         fix: null,
-        look: 'ip -brief address',
+        look: 'ip -brief addr',
       },
       { on: 'Node worker-2', message: 'shared' },
     ],

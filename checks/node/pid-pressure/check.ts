@@ -21,6 +21,6 @@ export default defineCheck({
   repair:
     'Stop the Pod that starts too many processes or threads, and set podPidsLimit for the kubelet. If the load is normal, raise kernel.pid_max.',
   ...nodePressure('PIDPressure', 'node.kubernetes.io/pid-pressure', ['EvictionThresholdMet'], node => ({
-    look: lookOnMachine(node, command`ps -eLo comm= | sort | uniq -c | sort -rn | head`),
+    look: lookOnMachine(node, command`ps -eo nlwp,pid,comm --sort=-nlwp | head`),
   })),
 });

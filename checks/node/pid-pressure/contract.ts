@@ -17,7 +17,7 @@ export default defineContract(check, {
           '2026-01-01T11:30:00Z EvictionThresholdMet: Attempting to reclaim pids',
         ],
         fix: null,
-        look: 'ps -eLo comm= | sort | uniq -c | sort -rn | head',
+        look: 'ps -eo nlwp,pid,comm --sort=-nlwp | head',
       },
     ],
     'fail-just-now': [{ on, message: 'pressed' }],
