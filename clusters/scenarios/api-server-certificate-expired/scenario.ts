@@ -8,9 +8,8 @@ const client = `${pki}/apiserver-etcd-client`;
 const expire = `
 set -e
 cp -p ${client}.crt /var/tmp/client.crt
-openssl req -new -key ${client}.key -subj /CN=kube-apiserver-etcd-client -addext extendedKeyUsage=clientAuth |
-  openssl x509 -req -CA ${pki}/etcd/ca.crt -CAkey ${pki}/etcd/ca.key -set_serial 7 -days -1 \\
-    -copy_extensions copy -out ${client}.crt
+openssl req -new -key ${client}.key -subj /CN=kube-apiserver-etcd-client |
+  openssl x509 -req -CA ${pki}/etcd/ca.crt -CAkey ${pki}/etcd/ca.key -set_serial 7 -days -1 -out ${client}.crt
 pkill -KILL -x kube-apiserver
 `;
 

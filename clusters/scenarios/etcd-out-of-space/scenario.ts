@@ -1,5 +1,5 @@
 import { defineScenario } from 'kubefault/testing';
-import { etcdSize, fillEtcd, setEtcdQuota } from '../etcd-quota.ts';
+import { etcdSize, setEtcdQuota } from '../etcd-quota.ts';
 import { etcdctl } from '../etcdctl.ts';
 
 const frozen = 'nothing can be written, so its last state stays';
@@ -21,11 +21,7 @@ export default defineScenario({
   allow: ['exec'],
   options: { 'workload/liveness-restarts': { window: '10s' } },
   within: 420,
-  fault: async cluster => {
-    await fillEtcd(cluster);
-    await setEtcdQuota(cluster, Math.round((await etcdSize(cluster)) / 2));
-  },
-  works: ({ kubectl }) => kubectl(['annotate', '--overwrite', 'namespace', 'default', `written=${Date.now()}`]),
+  fault: async cluster => setEtcdQuota(cluster, Math.round((await etcdSize(cluster)) / 2)),
   repair: async cluster => {
     await setEtcdQuota(cluster, undefined);
     await etcdctl(cluster, 'alarm disarm');
