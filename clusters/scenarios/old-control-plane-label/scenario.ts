@@ -11,4 +11,6 @@ export default defineScenario({
     'workload/replicas-unavailable': [{ on, message: 'none' }],
   },
   mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout makes no progress' },
+  // After the repair, only one Node can run the Pod. The option makes the check ignore this Pod.
+  options: { 'capacity/node-loss-headroom': { ignoreBelowPriority: 1 } },
 });

@@ -5,4 +5,5 @@ export default defineScenario({
   fails: {
     'config/credentials-rejected': [{ on: 'Deployment password-changed/cart', message: 'refused' }],
   },
+  works: async ({ kubectl }) => (await kubectl(['logs', 'deployment/cart', '--tail=1'])).trim() === 'ok',
 });

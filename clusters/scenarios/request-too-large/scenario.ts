@@ -3,11 +3,11 @@ import { defineScenario } from 'kubefault/testing';
 const on = 'Deployment request-too-large/report';
 
 export default defineScenario({
-  title: 'A Pod requests more CPU than any Node has',
+  title: 'A Deployment is changed to request more CPU than any Node has',
   fails: {
     'scheduling/insufficient-resources': [{ on, message: 'neverFits' }],
     'scheduling/pod-unschedulable': [{ on, message: 'unschedulable' }],
-    'workload/replicas-unavailable': [{ on, message: 'none' }],
+    'rollout/surge-blocked': [{ on, message: 'noNode' }],
+    'rollout/progress-deadline-exceeded': [{ on, message: ['unfinished', 'exceeded'] }],
   },
-  mayFail: { 'rollout/progress-deadline-exceeded': 'its rollout makes no progress' },
 });

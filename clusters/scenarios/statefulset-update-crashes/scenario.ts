@@ -10,7 +10,7 @@ export default defineScenario({
   // The StatefulSet controller does not replace a Pod that was never Ready:
   // kubernetes.io/docs/concepts/workloads/controllers/statefulset/#forced-rollback
   repair: async ({ kubectl }) => {
-    await kubectl(['rollout', 'undo', 'statefulset/db']);
+    await kubectl(['rollout', 'undo', 'statefulset/db', '--to-revision=1']);
     await kubectl(['delete', 'pod', 'db-1']);
   },
 });
