@@ -5,4 +5,7 @@ export default defineScenario({
   fails: {
     'service/governing-service-missing': [{ on: 'StatefulSet headless-service-missing/db', message: 'missing' }],
   },
+  repair: ({ kubectl }) => kubectl(['delete', 'statefulset/db', 'service/db', '--ignore-not-found']),
+  works: ({ kubectl, namespace }) =>
+    kubectl(['exec', 'db-0', '--', 'nslookup', '-type=a', `db-1.db.${namespace}.svc.cluster.local`]),
 });

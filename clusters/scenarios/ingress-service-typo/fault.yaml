@@ -2,6 +2,7 @@ apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata: { name: shop }
 spec:
+  ingressClassName: edge
   rules:
     - host: shop.example
       http:

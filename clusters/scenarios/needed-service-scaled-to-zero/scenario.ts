@@ -5,4 +5,5 @@ export default defineScenario({
   fails: {
     'service/no-ready-endpoints': [{ on: 'Service needed-service-scaled-to-zero/stock', message: 'scaledToZero' }],
   },
+  works: ({ kubectl }) => kubectl(['exec', 'deployment/cart', '--', 'wget', '-q', '-O-', 'http://stock/']),
 });

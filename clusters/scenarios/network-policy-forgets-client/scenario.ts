@@ -7,4 +7,5 @@ export default defineScenario({
       { on: 'Deployment network-policy-forgets-client/cart', message: 'notAdmitted' },
     ],
   },
+  works: ({ kubectl }) => kubectl(['exec', 'deployment/cart', '--', 'wget', '-q', '-O-', 'http://stock/']),
 });

@@ -5,4 +5,6 @@ export default defineScenario({
   fails: {
     'network/network-policy-isolates-service': [{ on: 'Service network-policy-without-allow/cart', message: 'nobody' }],
   },
+  works: ({ kubectl }) =>
+    kubectl(['exec', 'deployment/cart', '--', 'sh', '-c', 'wget -q -O- http://cart/ 2>&1 | grep HTTP/']),
 });

@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: Service
 metadata: { name: cart }
-spec: { type: LoadBalancer, selector: { app: cart }, ports: [{ port: 80, targetPort: 8080 }] }
+spec: { selector: { app: cart }, ports: [{ port: 80, targetPort: 8080 }] }
 ---
 apiVersion: apps/v1
 kind: Deployment
