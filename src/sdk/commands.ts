@@ -46,7 +46,7 @@ export type CommandValue =
   | false;
 
 /**
- * Builds a command: `` command`kubectl taint ${node} ${key}-` ``. Each value is text for the shell, so the literal has no
+ * Builds a command: `` command`kubectl label ${node} ${key}-` ``. Each value is text for the shell, so the literal has no
  * quotes. An object becomes `deployment/web -n shop`, a list becomes several arguments, and `false` becomes nothing.
  */
 export function command(literals: TemplateStringsArray, ...values: readonly CommandValue[]): Command {

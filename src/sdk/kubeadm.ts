@@ -84,6 +84,9 @@ export function kubeadmAddon(
 export const renewCertificates = (node: string, name: string): Command =>
   onNode(node, command`cp -aT --backup=numbered /etc/kubernetes /root/etc-kubernetes && kubeadm certs renew ${name}`);
 
-/** Stops the containers of static Pods on a Node, such as `kube-scheduler`. The kubelet starts them again. */
-export const restartStaticPods = (node: string, containers: readonly string[]): Command =>
-  onNode(node, command`crictl ps -q --name ${`^(${containers.join('|')})$`} | xargs -r crictl stop`);
+/**
+ * Ends the processes of static Pods on a Node, such as `kube-scheduler`. The kubelet starts them again. An etcd of a
+ * workload has no file of /etc/kubernetes among its flags. Not every Node has crictl.
+ */
+export const restartStaticPods = (node: string, components: readonly string[]): Command =>
+  onNode(node, command`pkill -f ${`^(${components.join('|')}) .*/etc/kubernetes/`}`);

@@ -11,7 +11,7 @@ import { describe, editFile, literal, showLog } from './repairs.ts';
 import { lastLogLines } from './restarts.ts';
 
 /** The file on a Node from which a component of the control plane starts. */
-export interface ManifestFile {
+export interface StaticPodFile {
   readonly component: string;
   readonly node: string;
   readonly file: string;
@@ -19,7 +19,7 @@ export interface ManifestFile {
 }
 
 /** The manifest of a mirror Pod. Undefined: the Pod is of OpenShift, kOps, Talos or RKE2, which write manifests themselves. */
-export function manifestOf(pod: Pod): ManifestFile | undefined {
+export function manifestOf(pod: Pod): StaticPodFile | undefined {
   const [component, node] = [componentOf(pod), pod.spec?.nodeName];
   const isGenerated =
     pod.metadata.namespace !== 'kube-system' ||
@@ -36,7 +36,7 @@ const wordsOf = ({ spec }: Pod): readonly string[] =>
 const isPlain = (text: string): boolean => /^[\w./:,=@*[\]-]+$/.test(text) && !text.endsWith(':');
 
 /** The script of sed that changes one flag. Undefined: the flag is repeated, or is not a list item of its own. */
-function scriptFor({ component, pod }: ManifestFile, name: string, value: string | null): string | undefined {
+function scriptFor({ component, pod }: StaticPodFile, name: string, value: string | null): string | undefined {
   const words = wordsOf(pod);
   const [word, ...repeated] = words.filter(text => text.startsWith(`--${name}=`));
   if (!/^[\w-]+$/.test(name) || (value !== null && !isPlain(value))) return undefined;
@@ -50,14 +50,14 @@ function scriptFor({ component, pod }: ManifestFile, name: string, value: string
   return canAdd ? String.raw`s|^\( *\)- ${component}$|&\n\1- --${name}=${value}|` : undefined;
 }
 
-function edit({ component, node, file }: ManifestFile, script: string, warning?: string): Repair {
+function edit({ component, node, file }: StaticPodFile, script: string, warning?: string): Repair {
   const restarts = `Restarts ${component} on this Node.`;
   return { fix: editFile(node, file, script), warning: warning ? `${warning} ${restarts}` : restarts };
 }
 
 /** Sets flags in a manifest. `null` removes a flag. The repair is empty if a line of sed cannot make the change safely. */
 export function changeFlags(
-  manifest: ManifestFile | undefined,
+  manifest: StaticPodFile | undefined,
   flags: Readonly<Record<string, string | null>>,
   warning?: string,
 ): Repair {
@@ -68,7 +68,7 @@ export function changeFlags(
 }
 
 /** Corrects the flag that a component refuses in this line of its log. Empty: the line names no such flag. */
-export function correctRefusedFlag(manifest: ManifestFile, line: string): Repair {
+export function correctRefusedFlag(manifest: StaticPodFile, line: string): Repair {
   const flags = flagsOf(manifest.pod);
   const unknown = unknownFlagIn(line);
   if (unknown !== undefined) {

@@ -47,7 +47,7 @@ t.test('no command runs before a command that lacks an input', async t => {
 
 /** Matches a program that only reads. */
 const reads =
-  /^(?:kubectl (?:get|describe|logs|top|events|auth can-i|rollout (?:history|status)|.*--dry-run)|helm (?:history|status|get)|journalctl(?!.*--vacuum)|systemctl (?:status|cat|show)|crictl (?:ps|pods|logs|images|info)|kubeadm (?:certs check-expiration|upgrade plan)|openssl x509|ip (?:-\w+ )*(?:route|addr|link)(?: show.*)?$|cat|df|diff|du|find(?!.*-(?:delete|exec))|free|grep|head|ls|ps|sort|ss|tail|wc)\b/;
+  /^(?:kubectl (?:api-resources|get|describe|logs|top|events|auth can-i|rollout (?:history|status)|.*--dry-run)|helm (?:history|status|get)|journalctl(?!.*--vacuum)|systemctl (?:status|cat|show)|crictl (?:ps|pods|logs|images|info)|kubeadm (?:certs check-expiration|upgrade plan)|openssl x509|ip (?:-\w+ )*(?:route|addr|link)(?: show.*)?$|iptables-save|sed -nE|cat|df|diff|du|find(?!.*-(?:delete|exec))|free|grep|head|ls|ps|sort|ss|tail|wc)\b/;
 
 t.test('a look only reads, and a fix does more', async t => {
   const onlyReads = (words: any) =>
@@ -65,11 +65,15 @@ t.test('a look only reads, and a fix does more', async t => {
 });
 
 t.test('a command for another program than kubectl and helm names its Node', async t => {
-  // Docker starts the Nodes of kind.
+  // Docker starts the Nodes of kind. echo gives a manifest to kubectl.
   const runsElsewhere = ({ words, node }: any) =>
-    node === undefined && !['kubectl', 'helm', 'docker'].includes(words[0]);
+    node === undefined && !['kubectl', 'helm', 'docker', 'echo'].includes(words[0]);
   t.same(
     breaking(({ commands }) => [commands?.fix, commands?.look].some(line => line && runsElsewhere(line))),
     [],
   );
+});
+
+t.test('no command names a Node as node/NAME for kubectl taint, which refuses that form', async t => {
+  t.same(breaking(({ commands }) => commands?.fix && shellLine(commands.fix).line.includes('kubectl taint node/')), []);
 });

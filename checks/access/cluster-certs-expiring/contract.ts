@@ -10,7 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'ended',
-        fix: "cp -aT --backup=numbered /etc/kubernetes /root/etc-kubernetes && kubeadm certs renew scheduler.conf && crictl ps -q --name '^(kube-scheduler)$' | xargs -r crictl stop",
+        fix: "cp -aT --backup=numbered /etc/kubernetes /root/etc-kubernetes && kubeadm certs renew scheduler.conf && pkill -f '^(kube-scheduler) .*/etc/kubernetes/'",
         text: '/etc/kubernetes/scheduler.conf has expired, or expires within a day: 2025-12-31T12:00:00.000Z (CN=system:kube-scheduler)',
       },
     ],
@@ -18,7 +18,7 @@ export default defineContract(check, {
       {
         on,
         message: 'ended',
-        fix: "cp -aT --backup=numbered /etc/kubernetes /root/etc-kubernetes && kubeadm certs renew all && crictl ps -q --name '^(kube-controller-manager|kube-scheduler|kube-apiserver|etcd)$' | xargs -r crictl stop",
+        fix: "cp -aT --backup=numbered /etc/kubernetes /root/etc-kubernetes && kubeadm certs renew all && pkill -f '^(kube-controller-manager|kube-scheduler|kube-apiserver|etcd) .*/etc/kubernetes/'",
       },
       { on, message: 'endsThisWeek' },
     ],
@@ -26,7 +26,7 @@ export default defineContract(check, {
       {
         on,
         message: 'endsThisWeek',
-        fix: "cp -aT --backup=numbered /etc/kubernetes /root/etc-kubernetes && kubeadm certs renew front-proxy-client && crictl ps -q --name '^(kube-apiserver)$' | xargs -r crictl stop",
+        fix: "cp -aT --backup=numbered /etc/kubernetes /root/etc-kubernetes && kubeadm certs renew front-proxy-client && pkill -f '^(kube-apiserver) .*/etc/kubernetes/'",
         text: '/etc/kubernetes/pki/front-proxy-client.crt expires within a week: 2026-01-08T11:00:00.000Z (CN=front-proxy-client)',
       },
     ],

@@ -10,7 +10,7 @@ export default defineContract(check, {
       {
         on: 'Pod kube-system/kube-apiserver-cp-1',
         message: 'stale',
-        fix: "crictl ps -q --name '^(kube-apiserver)$' | xargs -r crictl stop",
+        fix: "pkill -f '^(kube-apiserver) .*/etc/kubernetes/'",
       },
     ],
     'fail-folder-changed': [

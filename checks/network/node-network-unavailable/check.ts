@@ -57,7 +57,7 @@ export default defineCheck({
       {
         since: latest(times.flatMap(time => time ?? [])),
         repair: () => ({
-          fix: command`kubectl taint ${node} ${key}-`,
+          fix: command`kubectl taint node ${node.metadata.name} ${key}-`,
           warning: 'Run this only if the network of the Node works.',
         }),
       },

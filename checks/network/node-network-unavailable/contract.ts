@@ -25,7 +25,7 @@ export default defineContract(check, {
       {
         on,
         message: 'taintLeft',
-        fix: 'kubectl taint node/worker-1 node.kubernetes.io/network-unavailable-',
+        fix: 'kubectl taint node worker-1 node.kubernetes.io/network-unavailable-',
         text: 'accepts no new Pods because of the taint network-unavailable, but does not report NetworkUnavailable',
       },
     ],

@@ -10,7 +10,7 @@ export default defineContract(check, {
       {
         on,
         message: 'attached',
-        fix: 'kubectl taint node/worker-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute',
+        fix: 'kubectl taint node worker-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute',
         text: 'has a Multi-Attach error: volume pv-1 is still attached to Node worker-1',
         evidence: ['pv-1 is attached to worker-1. The Node has Ready=Unknown'],
       },

@@ -24,7 +24,7 @@ export function repairOf(
   if (!holder || condition(holder, 'Ready')?.status !== 'Unknown') return { look };
   // https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/#non-graceful-node-shutdown
   return {
-    fix: command`kubectl taint ${holder} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`,
+    fix: command`kubectl taint node ${holder.metadata.name} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`,
     warning: `Run this only if the machine of Node ${holder.metadata.name} is off. Otherwise the data can be corrupted. Deletes the Pods of the Node.`,
   };
 }

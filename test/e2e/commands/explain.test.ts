@@ -60,7 +60,7 @@ t.test('--on shows what a check read and reported for one object', async t => {
   t.match(stdout, /\nApplied\n {2}grace 2m\n {2}option ignoreScaledToZero = true\n/);
   t.match(
     stdout,
-    /\nReported\n {2}high: Service shop\/cart: has no endpoints\n.* since 2026-11-21T\S+ .* it counts\n {4}fix: kubectl .*\n$/,
+    /\nReported\n {2}high: Service shop\/cart: has no endpoints\n.* since 2026-11-21T\S+ .* it counts\n(?: {4}.*\n)*? {4}(?:look|fix): kubectl .*\n$/,
   );
 });
 
