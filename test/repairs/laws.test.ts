@@ -75,5 +75,8 @@ t.test('a command for another program than kubectl and helm names its Node', asy
 });
 
 t.test('no command names a Node as node/NAME for kubectl taint, which refuses that form', async t => {
-  t.same(breaking(({ commands }) => commands?.fix && shellLine(commands.fix).line.includes('kubectl taint node/')), []);
+  t.same(
+    breaking(({ commands }) => commands?.fix && shellLine(commands.fix).line.includes('kubectl taint node/')),
+    [],
+  );
 });
