@@ -1,5 +1,5 @@
 import { Deployment } from 'kubefault/resources';
-import { defineCheck } from 'kubefault/sdk';
+import { command, defineCheck, type Repair } from 'kubefault/sdk';
 
 export default defineCheck({
   version: 1,
@@ -13,10 +13,11 @@ export default defineCheck({
   grace: '1h',
   since: { condition: 'Progressing' },
   messages: { paused: 'is paused: a change of its template changes none of its {replicas} Pods' },
-  repair: 'kubectl rollout resume {object}',
+  repair: 'Resume the rollout.',
 
   examine(deployment, { report }) {
     if (!deployment.spec?.paused) return;
-    report('paused', { replicas: deployment.spec.replicas ?? 1 }, { path: ['spec', 'paused'] });
+    const repair = (): Repair => ({ fix: command`kubectl rollout resume ${deployment}` });
+    report('paused', { replicas: deployment.spec.replicas ?? 1 }, { path: ['spec', 'paused'], repair });
   },
 });

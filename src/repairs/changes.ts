@@ -12,6 +12,7 @@ import {
   hasFailed,
   isRolling,
   type Lister,
+  type Revision,
   type RollingWorkload,
   replaceLeftBehind,
   revisionsOf,
@@ -97,9 +98,7 @@ function ofRevisions(workload: RollingWorkload, problem: Symptom, list: Lister):
     annotations?.['deployment.kubernetes.io/revision-history'] !== undefined ||
     older.some(({ object }) => (object.metadata.creationTimestamp ?? '') > (created ?? ''));
   const writers = writersOf(workload);
-  const writer = isReused
-    ? writers[0]
-    : writers.find(({ time }) => Math.abs(Date.parse(time ?? '') - Date.parse(created ?? '')) <= minute);
+  const writer = isReused ? writers[0] : writers.find(({ time }) => wroteRevision(time, current, older));
   const revision = { from: earlier.number, to: current.number, isFromReady: ready !== undefined };
   const change: Change = {
     on: toRef(workload),
@@ -124,6 +123,13 @@ function ofRevisions(workload: RollingWorkload, problem: Symptom, list: Lister):
     touchesProblem,
     undo: canUndo ? undo(workload, earlier, current, touching.length < changed.count) : undefined,
   };
+}
+
+/** A manager that only removes fields leaves no entry. The entry of the revision before must not stand in for it. */
+function wroteRevision(time: string | undefined, current: Revision, [previous]: readonly Revision[]): boolean {
+  const after = (revision: Revision | undefined): number =>
+    Date.parse(time ?? '') - Date.parse(revision?.object.metadata.creationTimestamp ?? '');
+  return after(previous) > 0 && Math.abs(after(current)) <= minute;
 }
 
 /** Fields of an object that are no part of its wanted state. */

@@ -115,6 +115,11 @@ t.test('a change that touches the problem is undone', async t => {
   ]);
 });
 
+t.test('the manager of the earlier revision is not named for a change that left no entry', async t => {
+  const created = workload('Deployment', { managedFields: [written('helm', 2.5)] });
+  t.match(await linesOf([created, ...revision(1, cpu('10m'), true, 2.5), ...bad], { fields }), [/^changed 2m ago, /]);
+});
+
 t.test('no undo is offered without proof', async t => {
   const event = {
     apiVersion: 'v1',

@@ -12,6 +12,7 @@ import {
   serviceAccountIdentity,
   toRef,
 } from 'kubefault/sdk';
+
 /** Corrects a misspelt name. A new ServiceAccount would have no permissions, unless a binding names it already. */
 export function repairOf(
   workload: PodController,

@@ -1,5 +1,6 @@
 import type { Pod } from 'kubefault/resources';
 import { changeContainer, describe, type Repair } from 'kubefault/sdk';
+
 /** The binary of CoreDNS has the capability NET_BIND_SERVICE, and does not start in a container that drops it. */
 export function repairOf(pod: Pod, name: string): Repair {
   const container = pod.spec?.containers?.find(candidate => candidate.name === name);

@@ -1,5 +1,6 @@
 import { DaemonSet, Deployment, Pod, type Service } from 'kubefault/resources';
 import { command, formatLabels, isLive, kubeadmAddon, matches, type Reader, type Repair } from 'kubefault/sdk';
+
 /** Scales the Deployment of cluster DNS up, or installs a lost Deployment again. */
 export function repairOf(
   { metadata: { namespace = '', name }, spec }: Service,

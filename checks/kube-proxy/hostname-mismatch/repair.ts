@@ -1,5 +1,6 @@
 import { DaemonSet, type Pod } from 'kubefault/resources';
 import { changeProxy, ownerOf, patch, type Reader, type Repair } from 'kubefault/sdk';
+
 /** Lets the DaemonSet give each kube-proxy the name of its Node. `given` is the value of --hostname-override. */
 export function repairOf(
   pod: Pod,

@@ -1,5 +1,6 @@
 import { type Pod, ReplicaSet, StatefulSet } from 'kubefault/resources';
 import { changePods, command, ownerOf, type Reader, type Repair } from 'kubefault/sdk';
+
 /** Moves one Pod. The scheduler prefers another Node for the new Pod, unless the template or a volume ties the Pod. */
 export function repairOf(
   pod: Pod,

@@ -10,6 +10,7 @@ import {
   type Reader,
   type Repair,
 } from 'kubefault/sdk';
+
 /** Saves a new snapshot beside the broken file, and then renames the broken file. No file is overwritten. */
 export function repairOf(node: string, file: string, { list }: Pick<Reader<typeof Pod>, 'list'>): Repair | undefined {
   const etcd = list(Pod, { namespace: 'kube-system', node }).find(pod => componentOf(pod) === 'etcd' && isReady(pod));

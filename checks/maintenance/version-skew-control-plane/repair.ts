@@ -11,6 +11,7 @@ import {
   type Repair,
   type Version,
 } from 'kubefault/sdk';
+
 /** Lets kubeadm write the manifest again, if the stored configuration has the version of the API server on this Node. */
 export function repairOf(
   component: string,

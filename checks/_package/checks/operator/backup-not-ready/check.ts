@@ -1,4 +1,4 @@
-import { condition, defineCheck, excerpt } from 'kubefault/sdk';
+import { condition, defineCheck, describe, excerpt } from 'kubefault/sdk';
 import { Backup } from '../../../resources/backup.ts';
 
 export default defineCheck({
@@ -13,12 +13,13 @@ export default defineCheck({
   grace: '5m',
   since: { condition: 'Ready' },
   messages: { notReady: 'is not Ready: {problem}' },
-  repair: 'kubectl describe {object}  # the condition Ready and the events name the problem',
+  repair: 'Correct what the condition Ready and the events report.',
 
   examine(backup, { cannotTell, report }) {
     const ready = condition(backup, 'Ready');
     if (!ready) return cannotTell('has no condition Ready');
     if (ready.status === 'True') return;
-    report('notReady', { problem: excerpt(ready.message || ready.reason || 'its controller gives no reason') });
+    const problem = excerpt(ready.message || ready.reason || 'its controller gives no reason');
+    report('notReady', { problem }, { repair: () => ({ look: describe(backup) }) });
   },
 });
