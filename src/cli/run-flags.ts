@@ -80,7 +80,10 @@ export function runOptions(command: Command): Command {
   reportOptions(command)
     .addOption(envOption('--record <file>', 'write a redacted recording of the cluster, for --snapshot'))
     .addOption(
-      envOption('--reproducible', 'omit the times of this machine, so that identical clusters give identical reports'),
+      envOption(
+        '--reproducible',
+        'omit the times of this machine, and the context in commands, so that identical clusters give identical reports',
+      ),
     )
     .addOption(envOption('-q, --quiet', 'print no progress'))
     .optionsGroup('Limits:')

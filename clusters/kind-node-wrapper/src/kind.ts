@@ -319,17 +319,13 @@ export class Kind {
 
   /** kubectl of the cluster's own version, on its first control plane node, as its administrator. */
   async kubectl(name: string, args: readonly string[], options: RunOptions = {}): Promise<string> {
-    const node = `${known(name)}-control-plane`;
-    try {
-      return (await this.exec(node, ['kubectl', '--kubeconfig', '/etc/kubernetes/admin.conf', ...args], options))
-        .stdout;
-    } catch (error) {
-      // Asking kind takes as long as kubectl, so only a failure is worth the question.
-      if (options.signal?.aborted || (await this.nodes(name)).includes(node)) throw error;
+    const nodes = await this.nodes(name);
+    const node = nodes.find(each => each === `${name}-control-plane`);
+    if (node === undefined)
       throw new KindError('ClusterNotFound', `there is no cluster ${name}`, {
         command: commandLine('kind', ['get', 'nodes', '--name', name]),
       });
-    }
+    return (await this.exec(node, ['kubectl', '--kubeconfig', '/etc/kubernetes/admin.conf', ...args], options)).stdout;
   }
 
   /** Waits until all Nodes are Ready, the Deployments of kube-system available and Pods have their ServiceAccount. */

@@ -211,7 +211,11 @@ async function runOnSource(
       pending,
       optionsOf: entry => optionsOf(config, entry),
       bundle: about,
-      connection: flags.snapshot === undefined ? (kind?.named() ?? namedCluster({ ...flags, context }, config)) : {},
+      // A reproducible report equals the report of its recording, which names no cluster.
+      connection:
+        flags.snapshot === undefined && !flags.reproducible
+          ? (kind?.named() ?? namedCluster({ ...flags, context }, config))
+          : {},
       fleet: fleet && context !== undefined ? { context, contexts: fleet } : undefined,
       cluster: flags.clusterName,
       guideOf: entry => guideIn(pageOf(entry, plugins)),

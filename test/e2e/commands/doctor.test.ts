@@ -22,7 +22,7 @@ interface Reviewer {
   readonly date?: string;
 }
 
-/** Checks that need Nodes and Leases alone. */
+/** Only Nodes and Leases decide these checks. */
 const named = ['node/heartbeat-lost', 'node/lease-stale', 'node/not-ready'];
 
 const jane = { username: 'jane', groups: ['sre', 'system:authenticated'] };
@@ -109,6 +109,7 @@ t.test('json contains the complete diagnosis', async t => {
     exit: 3,
     checks: 3,
     rules: [
+      { access: { resource: 'pods/log' }, outcome: 'allowed' },
       { access: { verb: 'list', group: '', resource: 'nodes', of: ['v1/Node'] }, outcome: 'allowed', checks: [] },
       { access: { resource: 'pods' }, outcome: 'allowed' },
       {
@@ -116,6 +117,7 @@ t.test('json contains the complete diagnosis', async t => {
         outcome: 'denied',
         checks: [{ check: 'node/lease-stale', blocks: true }],
       },
+      { access: { resource: 'endpointslices' }, outcome: 'allowed' },
     ],
     inconclusive: [{ check: 'node/lease-stale', blocks: true, outcome: 'denied' }],
     grant: [{ kind: 'ClusterRole' }, { kind: 'ClusterRoleBinding' }],
@@ -130,7 +132,7 @@ t.test('an authorizer error makes a permission unknown: it may block, and no rol
   t.equal(exit, 3);
   t.match(stdout, /\? list leases \(coordination\.k8s\.io\): unknown \(webhook "policy" timed out\)\n/);
   t.match(stdout, /\n {6}can turn inconclusive, and block: node\/lease-stale\n/);
-  t.match(stdout, /warning: the server did not answer 1 of 3 access reviews/);
+  t.match(stdout, /warning: the server did not answer 1 of 5 access reviews/);
   t.notMatch(stdout, /: denied|kind: ClusterRole/);
 });
 

@@ -13,6 +13,7 @@ t.test('the role of a selection lists what its checks read, and Nodes', async t 
     metadata: { name: 'gate' },
     rules: [
       { apiGroups: [''], resources: ['nodes', 'pods', 'services'], verbs: ['list'] },
+      { apiGroups: ['apps'], resources: ['daemonsets', 'deployments'], verbs: ['list'] },
       { apiGroups: ['discovery.k8s.io'], resources: ['endpointslices'], verbs: ['list'] },
     ],
   });

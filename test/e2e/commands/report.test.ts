@@ -32,8 +32,15 @@ t.test('merged shards equal the complete run, and a missing shard is reported', 
   const parts = ['1.json', '2.json', '3.json'];
   for (const [i, part] of parts.entries()) await cli(...judge, '--shard', `${i + 1}/3`, '-r', `json=${part}`);
   const merged = JSON.parse((await cli('report', ...parts, '-o', 'json')).stdout);
+  // A shard shows the change for each of its own causes, although another shard may explain the finding.
+  const withoutRemedy = ({ change: _change, fix: _fix, advice: _advice, repair: _repair, ...finding }: any) => finding;
   const told = ({ checks, verdicts, exit, reasons }: any) => ({
-    checks: checks.map(({ check, verdict, gate, findings }: any) => [check.id, verdict, gate, findings]),
+    checks: checks.map(({ check, verdict, gate, findings }: any) => [
+      check.id,
+      verdict,
+      gate,
+      findings.map(withoutRemedy),
+    ]),
     verdicts,
     exit,
     reasons,

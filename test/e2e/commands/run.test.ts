@@ -77,7 +77,10 @@ t.test('-l and --exclude-namespace select what is examined, and not what is read
     /its namespace has 6 Pods/,
   );
   const others = await report(t, ['--no-config', ...snapshot, '--exclude-namespace', 'shop']);
-  t.notMatch(JSON.stringify(others.checks), /"namespace":"shop","name":"cart"/);
+  t.notMatch(
+    JSON.stringify(others.checks.flatMap(({ findings }: any) => findings.map(({ on }: any) => on))),
+    /"namespace":"shop","name":"cart"/,
+  );
   const mistyped = await report(t, ['--no-config', ...snapshot, 'service', '-l', 'app=crat']);
   t.same([mistyped.exit, mistyped.reasons], [3, ['no check found anything to examine']]);
   const both = await run(t, ['--no-config', ...snapshot, '-A', '--dry-run'], { env: { KUBEFAULT_NAMESPACE: 'shop' } });
@@ -276,7 +279,7 @@ t.test('a dry run says what would run and be read, and reads nothing', async t =
   );
   t.same(
     lines.filter(line => line.startsWith('list ')),
-    ['list  coordination.k8s.io/v1/Lease', 'list  v1/Node', 'list  v1/Pod'],
+    ['list  coordination.k8s.io/v1/Lease', 'list  discovery.k8s.io/v1/EndpointSlice', 'list  v1/Node', 'list  v1/Pod'],
   );
   t.ok(lines.includes('leave service/no-ready-endpoints: not among the named checks'));
 });
