@@ -19,7 +19,8 @@ function complaintOf(program: string, args: readonly string[]): string | undefin
   const env = { PATH: process.env['PATH'], KUBECONFIG: '/dev/null' };
   const { status, stdout, stderr } = spawnSync(program, [...args, '--help'], { env, encoding: 'utf8' });
   // For an unknown verb, the help of the verb above lists the known verbs.
-  return status === 0 && !/^Available Commands:/m.test(stdout) ? undefined : `${program} ${args.join(' ')}: ${stderr}`;
+  const lacksVerb = /^Available Commands:/m.test(stdout) && !args.includes('-f');
+  return status === 0 && !lacksVerb ? undefined : `${program} ${args.join(' ')}: ${stderr}`;
 }
 
 for (const program of ['kubectl', 'helm', 'kubeadm'])
