@@ -154,7 +154,7 @@ async function suite(t: Test, { kubeconfig, kubectl }: KindCluster): Promise<voi
     const [machine, jobs, settings, certificates] = await read(true);
     t.match([settings, certificates], [{ answer: { json: { machine } } }, { answer: { json: { machine } } }]);
     t.equal(jobs, 1);
-    t.match(await read(false), [machine, 0, { answer: { status: 403 } }, { gap: { reason: 'not-served' } }]);
+    t.match(await read(false), [machine, 0, { answer: { status: 403 } }, { answer: { status: 403 } }]);
     t.equal(await leftovers(), '');
   });
 
