@@ -28,7 +28,7 @@ export function repairOf(
   const config = 'value' in parsed ? parsed.value : undefined;
   const [range = ''] = asText(member(config, 'networking', 'serviceSubnet')).split(',');
   if (!isInCidr(address, range) || member(config, 'certificatesDir') !== pki) return undefined;
-  // Without the key of the CA, or without the configuration, kubeadm could not replace the files.
+  // kubeadm needs the key of the CA and the configuration to replace the files.
   const guard = command`test -f ${pki}/ca.key && kubectl --kubeconfig /etc/kubernetes/admin.conf get configmap kubeadm-config -n kube-system`;
   const moveAside = command`mv --backup=numbered ${pki}/apiserver.crt ${pki}/apiserver.key /root/`;
   return {

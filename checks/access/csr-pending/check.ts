@@ -59,7 +59,7 @@ export default defineCheck({
     const at = { since, related: nodeOf(request), notCausedBy: isApprovedByOthers ? [controllerManager] : [] };
     const look = describe(request);
     const approve = (): Repair => {
-      // Whoever has a bootstrap token can ask for the certificate of any Node.
+      // A client with a bootstrap token can ask for the certificate of any Node.
       const [node] = nodeOf(request);
       if (!node || !get(Node, node)) return { look };
       const warning = `Issues a certificate. Approve only if the CSR has the name and the addresses of Node ${node.name}, and no others.`;

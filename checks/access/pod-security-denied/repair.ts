@@ -6,7 +6,7 @@ interface Refused {
   readonly message: string;
 }
 
-/** What only the level restricted forbids. https://kubernetes.io/docs/concepts/security/pod-security-standards/ */
+/** Matches violations that the level baseline allows. https://kubernetes.io/docs/concepts/security/pod-security-standards/ */
 const ofRestricted =
   /^(?:allowPrivilegeEscalation != false|unrestricted capabilities|runAsNonRoot != true|runAsUser=0|seccompProfile)$/;
 

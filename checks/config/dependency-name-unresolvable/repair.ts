@@ -23,7 +23,7 @@ export function repairOf(
     list(Service, { namespace }).map(({ metadata }) => metadata.name),
   );
   if (right === undefined) return { look };
-  // In `db-0.db.shop.svc`, the name of a Pod comes first.
+  // A hostname can begin with the name of a Pod: `db-0.db.shop.svc`.
   const labels = host.split('.');
   const position = Math.max(0, labels.indexOf('svc') - 2);
   const corrected = labels.with(position, right).join('.');

@@ -4,7 +4,7 @@ import { addressesOf } from './facts.ts';
 
 /** Gives a flag the value that all peers have. */
 export function likePeers(pod: Pod, flag: string, ofPeers: string): Repair {
-  // What this Pod has encrypted or signed with another key would become useless.
+  // A change of the key would make the Secrets and tokens of this Pod useless.
   if (/encryption|service-account/.test(flag)) return {};
   const [address = '', ...further] = addressesOf(pod);
   if (ofPeers.includes('OWN-ADDRESS') && further.length > 0) return {};

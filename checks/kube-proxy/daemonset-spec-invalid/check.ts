@@ -51,7 +51,6 @@ export default defineCheck({
     const nodes = list(Node).filter(node => !isVirtualNode(node) && allowsNode(pod, node));
     // GKE has such a DaemonSet beside kube-proxy as static Pods.
     if (desired === 0 && nodes.length === 0) return skip('matches no Node');
-    /** What a report says about the fields that cause its problem, and about their right values. */
     const setting = (fields: readonly string[], right: object | undefined, warning?: string) => ({
       fields,
       repair: () =>

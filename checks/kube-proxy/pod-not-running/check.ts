@@ -77,7 +77,7 @@ export default defineCheck({
       const wasInstalled = get(ConfigMap, own) !== undefined;
       if (options.replacement === 'auto' && !wasInstalled && dnsUsesServices(settings, { derive, list }))
         return skip('kube-proxy is replaced: cluster DNS reaches the API server through its ClusterIP');
-      // Without the ConfigMap, the cluster may never have had kube-proxy.
+      // A cluster that lacks the ConfigMap may never have had kube-proxy.
       const repair = (): Repair | undefined => (wasInstalled ? kubeadmAddon({ list }, 'kube-proxy') : undefined);
       return report('absent', {}, { grace: 0, related: [partOf('ConfigMap'), partOf('ServiceAccount')], repair });
     }

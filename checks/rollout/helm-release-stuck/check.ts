@@ -50,7 +50,7 @@ function repairOf(
       look,
       advice: `If no Helm command is still running, uninstall release ${release}. That deletes its objects, so save their data first.`,
     };
-  // Without a number, Helm goes to the revision before, which may have failed too.
+  // Helm goes to the previous revision by default, and that revision may have failed too.
   const deployed = revisions.flatMap(({ metadata: { labels = {} } }) =>
     labels['status'] === 'deployed' ? Number(labels['version']) || [] : [],
   );
