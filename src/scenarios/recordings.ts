@@ -59,7 +59,7 @@ function withShortLog(read: Read): Read {
 export async function replay(
   { name, scenario, digest, recording }: FoundScenario,
   options: RunChecksOptions,
-  provenCommands?: readonly string[],
+  provenCommands: readonly string[] = [],
 ): Promise<readonly string[]> {
   const source = await openKubefaultRecording(recording);
   if (!source.target.includes(digest))
@@ -67,7 +67,7 @@ export async function replay(
   const run = await runChecksOn(source, source.manifest.allowed, scenario, options);
   const errors = run.results.flatMap(({ check, error }) => (error ? `${check.id} threw: ${error.message}` : []));
   const printed = commandsOf(printedFixes(run)).join('\n');
-  const proven = provenCommands?.join('\n') ?? printed;
+  const proven = provenCommands.join('\n');
   const unproven = `expected the proven command "${proven}", found "${printed}". Prove again: npm run scenarios -- ${name}`;
   return [...errors, ...disagreements(scenario, source.cluster, run), ...(printed === proven ? [] : [unproven])];
 }

@@ -167,7 +167,9 @@ function stepsOf(
     },
     async fix() {
       for (const fix of fixes()) await runPrinted(fix, options.kind, options.signal);
-      await tools.eventually('a cluster that works', () => assertClusterWorks(tools));
+      // A container that has crashed for a while can wait minutes for its next start.
+      const works = (): Promise<void> => tools.eventually('a cluster that works', () => assertClusterWorks(tools));
+      await works().catch(works);
       await tools.eventually('the step works', async () => await scenario.works?.(tools));
     },
     async repair() {

@@ -1,7 +1,8 @@
 import type { EtcdKey } from '../documents/etcd-status.ts';
-import { ConfigMap, Pod } from '../resources/index.ts';
+import { type ConfigMap, Pod } from '../resources/index.ts';
 import { componentOf, flagsOf } from './control-plane.ts';
-import { canonicalHost, isIpAddress, isLoopback, member, parseYaml } from './parsing.ts';
+import { kubeadmConfig } from './kubeadm.ts';
+import { canonicalHost, isIpAddress, isLoopback, member } from './parsing.ts';
 import { isLive, isReady } from './pods.ts';
 import type { Reader } from './reader.ts';
 
@@ -30,10 +31,8 @@ function keyOf(pod: Pod): EtcdKey | undefined {
  * cluster run etcd, or kubeadm did not make the cluster.
  * https://kubernetes.io/docs/reference/config-api/kubeadm-config.v1beta4/#kubeadm-k8s-io-v1beta4-ExternalEtcd
  */
-export function externalEtcd({ get }: Pick<Reader<typeof ConfigMap>, 'get'>): readonly string[] {
-  const configMap = get(ConfigMap, { namespace: 'kube-system', name: 'kubeadm-config' });
-  const parsed = parseYaml(configMap?.data?.['ClusterConfiguration'] ?? '');
-  const endpoints = 'value' in parsed ? member(parsed.value, 'etcd', 'external', 'endpoints') : [];
+export function externalEtcd(reader: Pick<Reader<typeof ConfigMap>, 'get'>): readonly string[] {
+  const endpoints = member(kubeadmConfig(reader), 'etcd', 'external', 'endpoints');
   return Array.isArray(endpoints) ? endpoints.map(String) : [];
 }
 

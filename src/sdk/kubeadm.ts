@@ -1,5 +1,7 @@
+import { ConfigMap } from '../resources/config-map.ts';
 import { Pod } from '../resources/pod.ts';
 import { type Command, command, onNode, type Repair } from './commands.ts';
+import { parseYaml } from './parsing.ts';
 import { isReady } from './pods.ts';
 import type { Reader } from './reader.ts';
 
@@ -23,6 +25,13 @@ export const kubeadmNode = (reader: PodReader): string | undefined => apiServerO
 /** The addresses and ports of the API servers that kubeadm has set up: `10.0.0.4:6443`. */
 export const kubeadmEndpoints = ({ list }: PodReader): readonly string[] =>
   list(Pod, { namespace: 'kube-system' }).flatMap(pod => endpointOf(pod) ?? []);
+
+/** The ClusterConfiguration of kubeadm. Undefined: the ConfigMap is missing or invalid. The check has to declare it under `keeps`. */
+export function kubeadmConfig({ get }: Pick<Reader<typeof ConfigMap>, 'get'>): unknown {
+  const configMap = get(ConfigMap, { namespace: 'kube-system', name: 'kubeadm-config' });
+  const parsed = parseYaml(configMap?.data?.['ClusterConfiguration'] ?? '');
+  return 'value' in parsed ? parsed.value : undefined;
+}
 
 /** Where a phase of kubeadm runs, and what the phase keeps. */
 export interface PhaseOptions {

@@ -17,13 +17,17 @@ t.test('the recording of each scenario gives its findings, its first cause and i
     else t.fail(`${found.name} has no recording: npm run scenarios -- ${found.name}`);
 });
 
-t.test('a replay notices a missing finding, a wrong first cause and changed steps', async t => {
+t.test('a replay notices an unproven command, a missing finding, a wrong first cause and changed steps', async t => {
   const found = scenarios.find(({ name }) => name === 'image-tag-missing');
   if (!found) throw new Error('the scenario is missing');
+  const { commands } = proofs[found.name];
+  t.match(await replay(found, options), [/^expected the proven command "", found "kubectl /]);
   const withoutCheck = registered.filter(({ id }) => id !== 'workload/image-pull-failure');
-  t.match(await replay(found, { ...options, registered: withoutCheck }), [/^not found: workload.image-pull-failure/]);
+  t.match(await replay(found, { ...options, registered: withoutCheck }, commands), [
+    /^not found: workload.image-pull-failure/,
+  ]);
   const fails = Object.fromEntries(Object.entries(found.scenario.fails).toReversed());
-  t.match(await replay({ ...found, scenario: { ...found.scenario, fails } }, options), [/first cause/]);
+  t.match(await replay({ ...found, scenario: { ...found.scenario, fails } }, options, commands), [/first cause/]);
   t.match(await replay({ ...found, digest: 'sha256:other' }, options), [/npm run scenarios -- image-tag-missing$/]);
 });
 

@@ -1,14 +1,14 @@
-import { ConfigMap, type Pod } from 'kubefault/resources';
+import type { ConfigMap, Pod } from 'kubefault/resources';
 import {
   asText,
   command,
   inOrder,
   isInCidr,
+  kubeadmConfig,
   kubeadmEndpoints,
   kubeadmPhase,
   member,
   onNode,
-  parseYaml,
   type Reader,
   type Repair,
 } from 'kubefault/sdk';
@@ -22,10 +22,7 @@ export function repairOf(
 ): Repair | undefined {
   const issue = kubeadmPhase({ list }, 'certs apiserver');
   if (issue?.node === undefined) return undefined;
-  const parsed = parseYaml(
-    get(ConfigMap, { namespace: 'kube-system', name: 'kubeadm-config' })?.data?.['ClusterConfiguration'] ?? '',
-  );
-  const config = 'value' in parsed ? parsed.value : undefined;
+  const config = kubeadmConfig({ get });
   const [range = ''] = asText(member(config, 'networking', 'serviceSubnet')).split(',');
   if (!isInCidr(address, range) || member(config, 'certificatesDir') !== pki) return undefined;
   // kubeadm needs the key of the CA and the configuration to replace the files.

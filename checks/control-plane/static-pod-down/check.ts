@@ -76,7 +76,7 @@ export default defineCheck({
         continue;
       }
       const expired = expiredFiles(machine);
-      const renew = onNode(() => repairs.renewCertificates(node, folder, expired));
+      const renew = onNode(() => repairs.renewAndRestart(node, folder, expired));
       if (expired.length > 0) report('certificatesExpired', { files: joinSome(expired, 3), node }, renew);
 
       const expected = vitalComponents.filter(component => isExpected(machine, component));

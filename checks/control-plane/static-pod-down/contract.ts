@@ -43,7 +43,7 @@ export default defineContract(check, {
         on: node,
         message: 'certificatesExpired',
         text: 'has certificates of the control plane that have expired: /etc/kubernetes/pki/etcd/server.crt (2025-12-31T12:00:00Z), /etc/kubernetes/pki/apiserver.crt (2025-12-31T12:00:00Z)',
-        fix: 'cp -a --backup=numbered /etc/kubernetes /root/ && kubeadm certs renew all && mv -T /etc/kubernetes/manifests /etc/kubernetes/manifests.off && sleep 30 && mv -T /etc/kubernetes/manifests.off /etc/kubernetes/manifests',
+        fix: 'cp -aT --backup=numbered /etc/kubernetes /root/etc-kubernetes && kubeadm certs renew all && mv -T /etc/kubernetes/manifests /etc/kubernetes/manifests.off && sleep 30 && mv -T /etc/kubernetes/manifests.off /etc/kubernetes/manifests',
       },
     ],
     'fail-manifests-gone': [

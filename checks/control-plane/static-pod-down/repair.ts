@@ -3,10 +3,12 @@ import {
   changeFlags,
   command,
   correctRefusedFlag,
+  inOrder,
   kubeadmFile,
   misspelt,
   onNode,
   type Repair,
+  renewCertificates,
   restartUnit,
   showJournal,
   showLogFiles,
@@ -45,11 +47,11 @@ export const findManifest: OfComponent = ({ node }, component) => ({
  * The kubelet notices within 20 seconds that the manifests are gone, and stops their Pods. `expired` begins with the paths.
  * https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/#manual-certificate-renewal
  */
-export function renewCertificates(node: string, folder: string, expired: readonly string[]): Repair {
+export function renewAndRestart(node: string, folder: string, expired: readonly string[]): Repair {
   if (!expired.every(file => file.startsWith('/etc/kubernetes/pki/') && !/\bca\.crt /.test(file))) return {};
   const restart = command`mv -T ${folder} ${folder}.off && sleep 30 && mv -T ${folder}.off ${folder}`;
   return {
-    fix: onNode(node, command`cp -a --backup=numbered /etc/kubernetes /root/ && kubeadm certs renew all && ${restart}`),
+    fix: inOrder(renewCertificates(node, 'all'), restart),
     warning:
       'Restarts all static Pods of this Node, so do not interrupt the command. If your kubeconfig is a copy of admin.conf, copy that file again.',
   };

@@ -3,6 +3,7 @@ import {
   asText,
   changeProxy,
   currentContext,
+  kubeadmConfig,
   kubeadmEndpoints,
   member,
   parseYaml,
@@ -18,16 +19,13 @@ export function correctServer(
   error: string,
   { get, list }: Pick<Reader<typeof ConfigMap | typeof DaemonSet | typeof Pod>, 'get' | 'list'>,
 ): Repair | undefined {
-  const fileOf = (name: string, key: string): unknown => {
-    const parsed = parseYaml(get(ConfigMap, { ...own, name })?.data?.[key] ?? '');
-    return 'value' in parsed ? parsed.value : undefined;
-  };
-  const server = asText(member(currentContext(fileOf(own.name, 'kubeconfig.conf')).cluster, 'server'));
+  const parsed = parseYaml(get(ConfigMap, own)?.data?.['kubeconfig.conf'] ?? '');
+  const server = asText(member(currentContext(member(parsed, 'value')).cluster, 'server'));
   // Kubespray runs a load balancer on each Node.
   if (server === '' || !error.includes(`${server}/`) || /\/\/(?:localhost|127\.0\.0\.1|\[::1\]):/.test(server))
     return undefined;
   const direct = kubeadmEndpoints({ list });
-  const shared = asText(member(fileOf('kubeadm-config', 'ClusterConfiguration'), 'controlPlaneEndpoint'));
+  const shared = asText(member(kubeadmConfig({ get }), 'controlPlaneEndpoint'));
   const [first] = direct;
   const set = get(DaemonSet, own);
   if (first === undefined || !set) return undefined;

@@ -1,12 +1,12 @@
-import { ConfigMap, type Pod } from 'kubefault/resources';
+import type { ConfigMap, Pod } from 'kubefault/resources';
 import {
   command,
   formatVersion,
   inOrder,
+  kubeadmConfig,
   kubeadmPhase,
   member,
   onNode,
-  parseYaml,
   type Reader,
   type Repair,
   type Version,
@@ -21,10 +21,7 @@ export function repairOf(
 ): Repair | undefined {
   const write = kubeadmPhase({ list }, `control-plane ${component.replace('kube-', '')}`, { node });
   if (!write || !['kube-scheduler', 'kube-controller-manager'].includes(component)) return undefined;
-  const parsed = parseYaml(
-    get(ConfigMap, { namespace: 'kube-system', name: 'kubeadm-config' })?.data?.['ClusterConfiguration'] ?? '',
-  );
-  if (!('value' in parsed) || member(parsed.value, 'kubernetesVersion') !== formatVersion(server)) return undefined;
+  if (member(kubeadmConfig({ get }), 'kubernetesVersion') !== formatVersion(server)) return undefined;
   const copy = command`cp --backup=numbered /etc/kubernetes/manifests/${component}.yaml /root/`;
   const warning = `Restarts ${component} with the flags of ConfigMap kubeadm-config. Manual changes of its manifest stay only in the copy.`;
   return { fix: inOrder(onNode(node, copy), write), warning };
