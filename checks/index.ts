@@ -122,6 +122,7 @@ import networkCniNotInitialized from './network/cni-not-initialized/check.ts';
 import networkCrossNodePodTrafficFails from './network/cross-node-pod-traffic-fails/check.ts';
 import networkGatewayRouteNotAccepted from './network/gateway-route-not-accepted/check.ts';
 import networkHostSysctlWrong from './network/host-sysctl-wrong/check.ts';
+import networkIngressAddressRefused from './network/ingress-address-refused/check.ts';
 import networkIngressCertificateExpired from './network/ingress-certificate-expired/check.ts';
 import networkIngressReferenceBroken from './network/ingress-reference-broken/check.ts';
 import networkIngressUnclaimed from './network/ingress-unclaimed/check.ts';
@@ -205,6 +206,7 @@ import storagePvcPending from './storage/pvc-pending/check.ts';
 import storageStorageClassMissing from './storage/storage-class-missing/check.ts';
 import storageVolumeNearlyFull from './storage/volume-nearly-full/check.ts';
 import storageVolumeNodeAffinityConflict from './storage/volume-node-affinity-conflict/check.ts';
+import storageVolumeNotResized from './storage/volume-not-resized/check.ts';
 import workloadApplicationErrorLogs from './workload/application-error-logs/check.ts';
 import workloadCompletesUnderRestartAlways from './workload/completes-under-restart-always/check.ts';
 import workloadContainerCreatingStuck from './workload/container-creating-stuck/check.ts';
@@ -214,6 +216,7 @@ import workloadCpuThrottled from './workload/cpu-throttled/check.ts';
 import workloadCrashLoopBackOff from './workload/crash-loop-back-off/check.ts';
 import workloadCronjobNotRunning from './workload/cronjob-not-running/check.ts';
 import workloadCustomResourceNotReady from './workload/custom-resource-not-ready/check.ts';
+import workloadCustomResourceReportsFailure from './workload/custom-resource-reports-failure/check.ts';
 import workloadDaemonsetUnavailable from './workload/daemonset-unavailable/check.ts';
 import workloadImageFromFrozenRegistry from './workload/image-from-frozen-registry/check.ts';
 import workloadImagePullFailure from './workload/image-pull-failure/check.ts';
@@ -223,8 +226,10 @@ import workloadJobFailed from './workload/job-failed/check.ts';
 import workloadLifecycleHookFailed from './workload/lifecycle-hook-failed/check.ts';
 import workloadLivenessRestarts from './workload/liveness-restarts/check.ts';
 import workloadOomKilled from './workload/oom-killed/check.ts';
+import workloadOperatorDown from './workload/operator-down/check.ts';
 import workloadPodEvicted from './workload/pod-evicted/check.ts';
 import workloadPodFailed from './workload/pod-failed/check.ts';
+import workloadPodNotResized from './workload/pod-not-resized/check.ts';
 import workloadProbeRestartsContainer from './workload/probe-restarts-container/check.ts';
 import workloadReadinessFailing from './workload/readiness-failing/check.ts';
 import workloadReplicaCreationBlocked from './workload/replica-creation-blocked/check.ts';
@@ -359,6 +364,7 @@ export default definePlugin({
     'network/cross-node-pod-traffic-fails': networkCrossNodePodTrafficFails,
     'network/gateway-route-not-accepted': networkGatewayRouteNotAccepted,
     'network/host-sysctl-wrong': networkHostSysctlWrong,
+    'network/ingress-address-refused': networkIngressAddressRefused,
     'network/ingress-certificate-expired': networkIngressCertificateExpired,
     'network/ingress-reference-broken': networkIngressReferenceBroken,
     'network/ingress-unclaimed': networkIngressUnclaimed,
@@ -441,6 +447,7 @@ export default definePlugin({
     'storage/storage-class-missing': storageStorageClassMissing,
     'storage/volume-nearly-full': storageVolumeNearlyFull,
     'storage/volume-node-affinity-conflict': storageVolumeNodeAffinityConflict,
+    'storage/volume-not-resized': storageVolumeNotResized,
     'workload/application-error-logs': workloadApplicationErrorLogs,
     'workload/completes-under-restart-always': workloadCompletesUnderRestartAlways,
     'workload/container-creating-stuck': workloadContainerCreatingStuck,
@@ -450,6 +457,7 @@ export default definePlugin({
     'workload/crash-loop-back-off': workloadCrashLoopBackOff,
     'workload/cronjob-not-running': workloadCronjobNotRunning,
     'workload/custom-resource-not-ready': workloadCustomResourceNotReady,
+    'workload/custom-resource-reports-failure': workloadCustomResourceReportsFailure,
     'workload/daemonset-unavailable': workloadDaemonsetUnavailable,
     'workload/image-from-frozen-registry': workloadImageFromFrozenRegistry,
     'workload/image-pull-failure': workloadImagePullFailure,
@@ -459,8 +467,10 @@ export default definePlugin({
     'workload/lifecycle-hook-failed': workloadLifecycleHookFailed,
     'workload/liveness-restarts': workloadLivenessRestarts,
     'workload/oom-killed': workloadOomKilled,
+    'workload/operator-down': workloadOperatorDown,
     'workload/pod-evicted': workloadPodEvicted,
     'workload/pod-failed': workloadPodFailed,
+    'workload/pod-not-resized': workloadPodNotResized,
     'workload/probe-restarts-container': workloadProbeRestartsContainer,
     'workload/readiness-failing': workloadReadinessFailing,
     'workload/replica-creation-blocked': workloadReplicaCreationBlocked,

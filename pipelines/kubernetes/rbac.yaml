@@ -28,10 +28,29 @@ rules:
     verbs:
       - list
   - apiGroups:
+      - acme.cert-manager.io
+    resources:
+      - challenges
+      - orders
+    verbs:
+      - list
+  - apiGroups:
       - admissionregistration.k8s.io
     resources:
       - mutatingwebhookconfigurations
       - validatingwebhookconfigurations
+    verbs:
+      - list
+  - apiGroups:
+      - agent.k8s.elastic.co
+    resources:
+      - agents
+    verbs:
+      - list
+  - apiGroups:
+      - apiextensions.crossplane.io
+    resources:
+      - compositeresourcedefinitions
     verbs:
       - list
   - apiGroups:
@@ -47,6 +66,12 @@ rules:
     verbs:
       - list
   - apiGroups:
+      - apm.k8s.elastic.co
+    resources:
+      - apmservers
+    verbs:
+      - list
+  - apiGroups:
       - apps
     resources:
       - controllerrevisions
@@ -59,7 +84,11 @@ rules:
   - apiGroups:
       - argoproj.io
     resources:
+      - analysisruns
       - applications
+      - applicationsets
+      - experiments
+      - rollouts
     verbs:
       - list
   - apiGroups:
@@ -82,15 +111,49 @@ rules:
     verbs:
       - list
   - apiGroups:
+      - beat.k8s.elastic.co
+    resources:
+      - beats
+    verbs:
+      - list
+  - apiGroups:
+      - ceph.rook.io
+    resources:
+      - cephblockpools
+      - cephclusters
+      - cephfilesystems
+      - cephobjectstores
+    verbs:
+      - list
+  - apiGroups:
       - cert-manager.io
     resources:
+      - certificaterequests
       - certificates
+      - clusterissuers
+      - issuers
     verbs:
       - list
   - apiGroups:
       - certificates.k8s.io
     resources:
       - certificatesigningrequests
+    verbs:
+      - list
+  - apiGroups:
+      - cluster.x-k8s.io
+    resources:
+      - clusters
+      - machinedeployments
+      - machinehealthchecks
+      - machinepools
+      - machines
+    verbs:
+      - list
+  - apiGroups:
+      - controlplane.cluster.x-k8s.io
+    resources:
+      - kubeadmcontrolplanes
     verbs:
       - list
   - apiGroups:
@@ -112,11 +175,31 @@ rules:
     verbs:
       - list
   - apiGroups:
+      - elasticsearch.k8s.elastic.co
+    resources:
+      - elasticsearches
+    verbs:
+      - list
+  - apiGroups:
+      - external-secrets.io
+    resources:
+      - clusterexternalsecrets
+      - clustersecretstores
+      - externalsecrets
+      - pushsecrets
+      - secretstores
+    verbs:
+      - list
+  - apiGroups:
       - gateway.networking.k8s.io
     resources:
+      - gatewayclasses
       - gateways
       - grpcroutes
       - httproutes
+      - tcproutes
+      - tlsroutes
+      - udproutes
     verbs:
       - list
   - apiGroups:
@@ -126,15 +209,114 @@ rules:
     verbs:
       - list
   - apiGroups:
+      - image.toolkit.fluxcd.io
+    resources:
+      - imagepolicies
+      - imagerepositories
+      - imageupdateautomations
+    verbs:
+      - list
+  - apiGroups:
+      - install.istio.io
+    resources:
+      - istiooperators
+    verbs:
+      - list
+  - apiGroups:
+      - kafka.strimzi.io
+    resources:
+      - kafkabridges
+      - kafkaconnectors
+      - kafkaconnects
+      - kafkamirrormaker2s
+      - kafkas
+      - kafkatopics
+      - kafkausers
+    verbs:
+      - list
+  - apiGroups:
+      - karpenter.azure.com
+    resources:
+      - aksnodeclasses
+    verbs:
+      - list
+  - apiGroups:
+      - karpenter.k8s.aws
+    resources:
+      - ec2nodeclasses
+    verbs:
+      - list
+  - apiGroups:
+      - karpenter.sh
+    resources:
+      - nodeclaims
+      - nodepools
+    verbs:
+      - list
+  - apiGroups:
+      - keda.sh
+    resources:
+      - scaledjobs
+      - scaledobjects
+    verbs:
+      - list
+  - apiGroups:
+      - kibana.k8s.elastic.co
+    resources:
+      - kibanas
+    verbs:
+      - list
+  - apiGroups:
       - kustomize.toolkit.fluxcd.io
     resources:
       - kustomizations
     verbs:
       - list
   - apiGroups:
+      - kyverno.io
+    resources:
+      - clusterpolicies
+      - policies
+      - updaterequests
+    verbs:
+      - list
+  - apiGroups:
+      - logstash.k8s.elastic.co
+    resources:
+      - logstashes
+    verbs:
+      - list
+  - apiGroups:
+      - longhorn.io
+    resources:
+      - backuptargets
+      - nodes
+      - volumes
+    verbs:
+      - list
+  - apiGroups:
       - metrics.k8s.io
     resources:
       - nodes
+    verbs:
+      - list
+  - apiGroups:
+      - monitoring.coreos.com
+    resources:
+      - alertmanagers
+      - prometheusagents
+      - prometheuses
+      - thanosrulers
+    verbs:
+      - list
+  - apiGroups:
+      - networking.istio.io
+    resources:
+      - destinationrules
+      - gateways
+      - serviceentries
+      - sidecars
+      - virtualservices
     verbs:
       - list
   - apiGroups:
@@ -146,9 +328,34 @@ rules:
     verbs:
       - list
   - apiGroups:
+      - notification.toolkit.fluxcd.io
+    resources:
+      - receivers
+    verbs:
+      - list
+  - apiGroups:
+      - pkg.crossplane.io
+    resources:
+      - configurationrevisions
+      - configurations
+      - functionrevisions
+      - functions
+      - providerrevisions
+      - providers
+    verbs:
+      - list
+  - apiGroups:
       - policy
     resources:
       - poddisruptionbudgets
+    verbs:
+      - list
+  - apiGroups:
+      - postgresql.cnpg.io
+    resources:
+      - backups
+      - clusters
+      - scheduledbackups
     verbs:
       - list
   - apiGroups:
@@ -161,12 +368,43 @@ rules:
     verbs:
       - list
   - apiGroups:
+      - sailoperator.io
+    resources:
+      - istios
+    verbs:
+      - list
+  - apiGroups:
+      - security.istio.io
+    resources:
+      - authorizationpolicies
+    verbs:
+      - list
+  - apiGroups:
+      - source.toolkit.fluxcd.io
+    resources:
+      - buckets
+      - gitrepositories
+      - helmcharts
+      - helmrepositories
+      - ocirepositories
+    verbs:
+      - list
+  - apiGroups:
       - storage.k8s.io
     resources:
       - csidrivers
       - csinodes
       - storageclasses
       - volumeattachments
+    verbs:
+      - list
+  - apiGroups:
+      - velero.io
+    resources:
+      - backups
+      - backupstoragelocations
+      - restores
+      - schedules
     verbs:
       - list
 ---

@@ -1,6 +1,8 @@
+import { CustomResourceDefinition } from '../resources/custom-resource-definition.ts';
 import { Node } from '../resources/node.ts';
 import { reaches, type Threshold } from '../results/severity.ts';
-import { isAfterPin, isNeededInNamespace } from '../runner/exemptions.ts';
+import { membersAmong } from '../runner/custom-kinds.ts';
+import { isAfterPin, isKindRequired, isNeededInNamespace, isOfFamily } from '../runner/exemptions.ts';
 import { documentsOf, enrichesOf, type Plan, readsOf } from '../runner/plan.ts';
 import { builtin, type Registered } from '../runner/registry.ts';
 import { worstOf } from '../runner/report.ts';
@@ -65,17 +67,21 @@ interface AskedAccess {
  * the check does not need the missing evidence after all.
  */
 export function preflight(
-  plan: Pick<Plan, 'selected' | 'resources' | 'documents'>,
+  plan: Pick<Plan, 'selected' | 'resources' | 'documents' | 'sheets'>,
   asked: readonly AskedAccess[],
   options: PreflightOptions,
 ): Preflight {
   const { selected } = plan;
   const needed = [...plan.resources, ...plan.documents].filter(isNeededInNamespace).map(({ id }) => id);
-  const isExempt = ({ plugin }: Registered, { of, unknown }: UncertainCheck['missing'][number]): boolean =>
-    options.namespaces !== undefined && plugin === builtin && unknown.length === 0 && !needed.includes(of);
+  const isExempt = ({ plugin, check }: Registered, { of, unknown }: UncertainCheck['missing'][number]): boolean =>
+    plugin === builtin &&
+    unknown.length === 0 &&
+    (isOfFamily(check, of)
+      ? !isKindRequired(of, plan.resources, { ...options, plan })
+      : options.namespaces !== undefined && !needed.includes(of));
   const refused = asked.filter(({ answer }) => answer.outcome !== 'allowed');
   const uncertain = selected.flatMap(entry => {
-    const missing = missingFor(entry, refused);
+    const missing = missingFor(entry, refused, plan);
     if (missing.length === 0) return [];
     const canBlock = reaches(worstOf(entry.check), options.failOn) && !isAfterPin(entry, options.pin);
     const blocks = canBlock && missing.some(gap => !isExempt(entry, gap));
@@ -97,8 +103,21 @@ export function preflight(
 }
 
 /** The evidence that decides the verdict of a check, and that the check may not read. */
-const missingFor = ({ check }: Registered, refused: readonly AskedAccess[]): UncertainCheck['missing'] =>
-  [...new Set([...readsOf(check), ...documentsOf(check)].map(({ id }) => id))]
+const missingFor = (
+  { check }: Registered,
+  refused: readonly AskedAccess[],
+  plan: Pick<Plan, 'resources' | 'sheets'>,
+): UncertainCheck['missing'] =>
+  [
+    ...new Set(
+      [
+        ...readsOf(check).flatMap(resource =>
+          resource.family ? [CustomResourceDefinition, ...membersAmong(plan, resource)] : resource,
+        ),
+        ...documentsOf(check),
+      ].map(({ id }) => id),
+    ),
+  ]
     .toSorted()
     .map(of => ({ of, ...refusalsOf(of, refused) }))
     .filter(({ denied, unknown }) => denied.length > 0 || unknown.length > 0);

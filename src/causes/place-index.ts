@@ -24,6 +24,8 @@ export class PlaceIndex<P extends FindingPlace> {
         return this.#about(to.objects).filter(({ kind }) => kind === 'Pod');
       case 'owner':
         return [...this.#about(to.objects), ...this.#about(to.owners), ...this.#ownedBy(to.objects)];
+      case 'part':
+        return this.#ownedBy(to.objects);
       case 'selector':
         return [...this.#selectedBy(to), ...this.#selecting(to)];
       case 'reference':
@@ -42,7 +44,8 @@ export class PlaceIndex<P extends FindingPlace> {
   }
 
   /** The findings on the objects with these names, such as `Service shop/cart`. */
-  #about = (names: Iterable<string>): readonly P[] => this.#find('object', place => place.objects, names);
+  #about = (names: Iterable<string>): readonly P[] =>
+    this.#find('object', place => [...place.objects, ...(place.supplies ?? [])], names);
   /** The findings on objects that these objects own, directly or not. */
   #ownedBy = (names: Iterable<string>): readonly P[] => this.#find('owner', place => place.owners, names);
   /** The findings on objects that name one of these objects. */

@@ -36,6 +36,8 @@ export interface FindingPlace {
   readonly nodes: ReadonlySet<string>;
   /** Objects that the object names, such as the ConfigMaps of a Pod. */
   readonly references?: ReadonlySet<string>;
+  /** Objects that are missing, outdated or waiting because of the finding. */
+  readonly supplies?: readonly string[];
   /** The selectors by which the object finds other objects. */
   readonly selects?: readonly Selector[];
   /** Other objects that the finding names. */

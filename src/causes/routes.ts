@@ -83,6 +83,8 @@ function placeOfCause(from: FindingPlace, relation: Relation, objects: ClusterOb
         namespace,
       };
     }
+    case 'part':
+      return { ...placeOfAll(allOwnedBy(from.objects, objects), objects), namespace };
     case 'same-node':
       return placeOfAll(
         [...nodes].map(name => ({ kind: 'Node', name })),

@@ -1,4 +1,3 @@
-import type { CausedBy } from '../causes/routes.ts';
 import { nameOf } from '../evidence/document-table.ts';
 import type { ReadStep } from '../evidence/evidence-reader.ts';
 import { remedyOf } from '../repairs/remedy.ts';
@@ -12,6 +11,7 @@ import type { ObjectFinding } from '../runner/examination.ts';
 import type { ExamineOptions } from '../runner/examine-options.ts';
 import { configuredGrace } from '../runner/parse-options.ts';
 import type { Registered } from '../runner/registry.ts';
+import { causedByOf } from '../runner/registry.ts';
 import { reportedRepair } from '../runner/repair.ts';
 import type { Traced } from '../runner/trace.ts';
 import { formatLabels } from '../sdk/text.ts';
@@ -124,7 +124,7 @@ function describeFinding(finding: ObjectFinding, connection: NamedCluster): read
  * mode without a check is left out, because a report never names it.
  */
 export function causesText(id: string, { registered, pending }: Pick<Bundle, 'registered' | 'pending'>): string {
-  const causesByEffect = new Map(registered.map(({ id: name, check }) => [name, check.causedBy as CausedBy]));
+  const causesByEffect = causedByOf(registered);
   const causes = Object.keys(causesByEffect.get(id) ?? pending[id]?.causedBy ?? {}).filter(name =>
     causesByEffect.has(name),
   );

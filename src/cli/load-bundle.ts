@@ -53,14 +53,40 @@ export async function loadBundle(flags: BundleFlags): Promise<Bundle> {
     { ...builtin, root: join(packageRoot, 'dist/checks'), isBundled: true, pages: [join(packageRoot, 'checks')] },
   ];
   for (const name of flags.plugin ?? []) plugins.push(await loadPlugin(name, process.cwd()));
-  if (path === undefined) return { config: {}, plugins, registered: register(plugins), pending: pendingOf(plugins) };
+  if (path === undefined)
+    return {
+      config: await withSheetsOf(plugins, {}),
+      plugins,
+      registered: register(plugins),
+      pending: pendingOf(plugins),
+    };
 
   const { readConfigFile, validateConfig } = await import('../config/read-config.ts');
   const file = await readConfigFile(path);
   for (const name of pluginNamesIn(file)) plugins.push(await loadPlugin(name, resolve(path, '..')));
   const registered = register(plugins);
   const config = validateConfig(file, Object.fromEntries(registered.map(({ id, check }) => [id, check])));
-  return { config, configFile: file, plugins, registered, pending: pendingOf(plugins) };
+  return {
+    config: await withSheetsOf(plugins, config),
+    configFile: file,
+    plugins,
+    registered,
+    pending: pendingOf(plugins),
+  };
+}
+
+/**
+ * Adds the sheets of plugins to a configuration. Those of the configuration come last, so that their fields win.
+ *
+ * @throws KubefaultError if a sheet of a plugin is invalid.
+ */
+async function withSheetsOf(plugins: readonly LoadedPlugin[], config: Config): Promise<Config> {
+  const withSheets = plugins.filter(({ customResources }) => customResources);
+  if (withSheets.length === 0) return config;
+  const { validateConfig } = await import('../config/read-config.ts');
+  for (const { name, root, customResources } of withSheets)
+    validateConfig({ path: root, content: { customResources }, place: () => `plugin ${name}` }, {});
+  return { ...config, customResources: [...withSheets, config].flatMap(({ customResources = [] }) => customResources) };
 }
 
 /**

@@ -95,9 +95,10 @@ export function pinOf(flags: Pick<RunSettingsFlags, 'pin'>, config: Config): str
 }
 
 /** The settings of the cluster from the configuration, completed with defaults. */
-export const settingsOf = ({ cluster = {} }: Config): Settings => ({
+export const settingsOf = ({ cluster = {}, customResources }: Config): Settings => ({
   ...defaultSettings,
   ...cluster,
+  ...(customResources && { customResources }),
   dns: { ...defaultSettings.dns, ...cluster.dns },
 });
 

@@ -100,6 +100,7 @@ export const selectionOf = (
     profile: flags.profile ?? config.profile ?? (flags.allNamespaces || scope ? 'all' : defaultProfile(namespaces)),
     namespaces,
     scope,
+    sheets: config.customResources,
     allowed: allowedOf(flags, config, also),
   };
 };

@@ -2,6 +2,7 @@ import { capabilities } from '../resources/capability.ts';
 import { severities } from '../results/severity.ts';
 import type { AnyCheck, Option } from '../sdk/check.ts';
 import { waiverList } from '../waivers/waivers-schema.ts';
+import { sheetList } from './sheet-schema.ts';
 
 type JsonSchema = { readonly [keyword: string]: unknown };
 
@@ -124,6 +125,7 @@ export const configSchema = (checks: Readonly<Record<string, AnyCheck>>): JsonSc
         systemNamespaces: names('Namespaces of the platform'),
       },
     },
+    customResources: sheetList,
     checks: {
       type: 'object',
       description: 'Options of individual checks, by id',

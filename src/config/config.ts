@@ -3,6 +3,7 @@ import type { Profile } from '../results/event.ts';
 import type { Threshold } from '../results/severity.ts';
 import type { WaiverEntry } from '../results/waiver.ts';
 import type { Expectations } from '../runner/expectations.ts';
+import type { Sheet } from '../sdk/custom-resources/sheet.ts';
 import type { Settings } from '../sdk/settings.ts';
 import type { Duration } from '../text/duration.ts';
 
@@ -42,7 +43,9 @@ export interface Config {
   readonly reporters?: readonly string[];
   readonly kubeconfig?: string;
   readonly context?: string;
-  readonly cluster?: Partial<Omit<Settings, 'dns'>> & { readonly dns?: Partial<Settings['dns']> };
+  readonly cluster?: Partial<Omit<Settings, 'dns' | 'customResources'>> & { readonly dns?: Partial<Settings['dns']> };
+  /** Sheets for custom kinds. A run blocks if it cannot list a kind that has such a sheet. */
+  readonly customResources?: readonly Sheet[];
   readonly checks?: Readonly<Record<string, { readonly options?: Readonly<Record<string, unknown>> }>>;
 }
 

@@ -7,6 +7,7 @@ import { formatRef, toRef } from '../resources/to-ref.ts';
 import { Hidden } from './hidden-values.ts';
 import { type HiddenParts, hiddenPathsOf, hide, hideMarked, isObject, valueOf } from './hiding.ts';
 import { common, emptyMap, maps, type Redaction, redactionBelow, safeText } from './member-rules.ts';
+import { withOnlyFields } from './only-fields.ts';
 
 /** The most levels of an object. Deeper objects are refused, because they would overflow the stack. */
 const deepest = 200;
@@ -25,7 +26,9 @@ export type Pool = Map<string, object>;
  * @throws Malformed if the value is not an object of this resource.
  */
 export function decode(resource: AnyResource, raw: unknown, keeps: ReadonlySet<string> = new Set(), pool?: Pool): any {
-  const { item, metadata } = validated(resource, raw);
+  const { item: whole } = validated(resource, raw);
+  const item = resource.only ? withOnlyFields(whole, resource.only(whole)) : whole;
+  const metadata = item['metadata'] as Json;
   item['kind'] = kindOf(resource);
   item['apiVersion'] = apiVersionOf(resource);
   if (Array.isArray(metadata['managedFields']))

@@ -1,5 +1,6 @@
 import { isKept, throwGap } from '../evidence/gap-error.ts';
 import { lastApplied } from '../resources/applied.ts';
+import { type HidingGetter, segments } from '../resources/field-path.ts';
 import { type AnyResource, kindOf } from '../resources/resource.ts';
 import type { Gap } from '../results/gap.ts';
 import { addressesInVariable } from './addresses-in-variable.ts';
@@ -32,15 +33,6 @@ export function hiddenPathsOf(resource: AnyResource): readonly HiddenPath[] {
   }
   return paths;
 }
-
-/**
- * Splits a path such as `spec.containers[].env[].value`, `data.*` or `data["config.conf"]`. `[]` stands for every item
- * of a list, and `*` for every field of an object.
- */
-export const segments = (path: string): readonly string[] =>
-  [...path.matchAll(/\["([^"]+)"\]|(\[\])|([^.[\]]+)/g)].map(
-    ([, quoted, every, plain]) => quoted ?? every ?? plain ?? '',
-  );
 
 /** The hidden values of one object. */
 export interface HiddenParts {
@@ -137,13 +129,13 @@ export function joinPath(trail: string, key: string): string {
 }
 
 /** The getters that `getterOf` has created, by resource, path and reason. */
-const getters = new Map<string, () => never>();
+const getters = new Map<string, HidingGetter>();
 
 /**
  * Returns a getter that throws a `GapError` for this path. All objects share one getter for each path, because a large
  * cluster has a million environment variables.
  */
-function getterOf({ resource, reason }: Pick<Hiding, 'resource' | 'reason'>, path: string): () => never {
+function getterOf({ resource, reason }: Pick<Hiding, 'resource' | 'reason'>, path: string): HidingGetter {
   const id = `${resource.id} ${path} ${reason}`;
   let getter = getters.get(id);
   if (!getter) {
@@ -153,7 +145,7 @@ function getterOf({ resource, reason }: Pick<Hiding, 'resource' | 'reason'>, pat
       reason,
       detail: `${path} of every ${kindOf(resource)} is ${reason}`,
     };
-    getter = () => throwGap(gap);
+    getter = Object.assign(() => throwGap(gap), { reason });
     getters.set(id, getter);
   }
   return getter;

@@ -114,7 +114,7 @@ export class JsonDecoder {
 
   #decode(): { readonly object: AnyObject; readonly end: number } {
     const resource = this.#resource;
-    if (resource.describe || this.#page.bytes[this.#at] !== openObject) throw new NeedsPlainDecoder();
+    if (resource.describe || resource.only || this.#page.bytes[this.#at] !== openObject) throw new NeedsPlainDecoder();
     const object = this.#object(this.#root);
     validated(resource, object);
     if (this.#rules.nameInKeeps(object['metadata']) !== '') throw new NeedsPlainDecoder();

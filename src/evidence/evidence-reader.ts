@@ -1,5 +1,5 @@
 import type { AnyDocument } from '../documents/document.ts';
-import { type AnyResource, kindOf, type Ref } from '../resources/index.ts';
+import { type AnyResource, groupOf, kindOf, type Ref } from '../resources/resource.ts';
 import type { Where } from '../resources/where.ts';
 import type { Gap } from '../results/gap.ts';
 import { type DocumentRequest, DocumentTable } from './document-table.ts';
@@ -96,6 +96,13 @@ export class UndeclaredRead extends Error {
   override readonly name = 'UndeclaredRead';
 }
 
+/** The custom kinds for which a family stands. */
+export interface FamilyMembers {
+  readonly resources: readonly AnyResource[];
+  /** An empty list. It has a gap if further kinds may be installed. */
+  readonly others: Table;
+}
+
 /** Gives checks the evidence that they declare, and notes what they read. */
 export class EvidenceReader {
   readonly #tables: ReadonlyMap<string, Table>;
@@ -106,11 +113,21 @@ export class EvidenceReader {
   /** Listens to the current examination, or to the fact that is being computed. */
   #listener: ReadListener = { beforeList: () => {}, beforeDocument: () => {}, wasRead: () => {}, missing: () => {} };
 
-  /** `onRead` is called for each part of the evidence that is read. */
-  constructor(tables: readonly Table[], documents = new DocumentTable(), onRead?: (step: ReadStep) => void) {
+  readonly #families: ReadonlyMap<string, FamilyMembers>;
+
+  /** `families` is by the id of the family. `onRead` is called for each part of the evidence that is read. */
+  constructor(
+    tables: readonly Table[],
+    documents = new DocumentTable(),
+    families: ReadonlyMap<string, FamilyMembers> = new Map(),
+    onRead?: (step: ReadStep) => void,
+  ) {
+    this.#families = families;
     this.#documents = documents;
     this.#onRead = onRead;
-    this.#tables = new Map(tables.map(table => [table.resource.id, table]));
+    this.#tables = new Map(
+      [...tables, ...[...families.values()].map(({ others }) => others)].map(table => [table.resource.id, table]),
+    );
   }
 
   /** The list of a resource. Throws if the plan does not read the resource. */
@@ -120,23 +137,36 @@ export class EvidenceReader {
     return table;
   }
 
+  /** The list of a resource. For a family, the lists of its members follow. */
+  tablesOf(resource: AnyResource): readonly Table[] {
+    return this.withMembers([resource]).map(member => this.table(member));
+  }
+
+  /** Adds the members of each family. */
+  withMembers<T extends { readonly id: string }>(evidence: readonly T[]): readonly (T | AnyResource)[] {
+    return evidence.flatMap(each => [each, ...(this.#families.get(each.id)?.resources ?? [])]);
+  }
+
   /** Finds an object in the declared evidence. A gap can hide the object, so the result must not decide a verdict. */
-  find({ kind, namespace, name }: Ref, declared: ReadonlySet<string>): AnyObject | undefined {
+  find({ kind, namespace, name, group }: Ref, declared: ReadonlySet<string>): AnyObject | undefined {
     for (const [id, table] of this.#tables)
-      if (declared.has(id) && kindOf(table.resource) === kind) return table.peek({ namespace, name });
+      if (
+        declared.has(id) &&
+        kindOf(table.resource) === kind &&
+        (!table.resource.only || groupOf(table.resource) === group)
+      )
+        return table.peek({ namespace, name });
     return undefined;
   }
 
   /** The functions that checks call to read evidence. */
   readonly reader = {
-    list: (resource: AnyResource, where: Where = {}): readonly AnyObject[] => {
-      const table = this.#declaredTable(resource);
-      const objects = this.#onRead ? this.#noteGap(() => table.list(where)) : table.list(where);
-      this.#listener.wasRead(table.at);
-      this.#onRead?.({ at: 'list', resource, where, found: objects.length });
-      return objects;
-    },
+    list: (resource: AnyResource, where: Where = {}): readonly AnyObject[] =>
+      resource.family
+        ? this.withMembers([resource]).flatMap(member => this.#list(member, where))
+        : this.#list(resource, where),
     get: (resource: AnyResource, at: { readonly namespace?: string; readonly name: string }): AnyObject | undefined => {
+      if (resource.family) throw new UndeclaredRead(`get needs one kind, found ${kindOf(resource)}; use list`);
       const table = this.#declaredTable(resource);
       const object = this.#onRead ? this.#noteGap(() => table.get(at)) : table.get(at);
       this.#listener.wasRead(table.at);
@@ -147,6 +177,14 @@ export class EvidenceReader {
     /** Returns the result of `fact`. The function is called once for all checks. */
     derive: (fact: (reader: unknown) => unknown): unknown => this.#derive(fact),
   };
+
+  #list(resource: AnyResource, where: Where): readonly AnyObject[] {
+    const table = this.#declaredTable(resource);
+    const objects = this.#onRead ? this.#noteGap(() => table.list(where)) : table.list(where);
+    this.#listener.wasRead(table.at);
+    this.#onRead?.({ at: 'list', resource, where, found: objects.length });
+    return objects;
+  }
 
   /** From now on, tells `reads` what a check reads, until `end`. */
   begin(reads: ExaminationReads): void {

@@ -1,5 +1,6 @@
 import type { AnyResource, Capability } from '../resources/index.ts';
 import type { Gap } from '../results/gap.ts';
+import type { CustomKind } from '../sdk/custom-resources/resources.ts';
 import type { DocumentAnswer, DocumentRequest } from './document-table.ts';
 import type { RecordedFindingTimes } from './finding-time.ts';
 import type { Collected } from './table.ts';
@@ -32,6 +33,11 @@ export interface Source {
    * that added the check. Absent for other sources.
    */
   readonly isTooOldFor?: (gap: Gap, addedIn: string | undefined) => boolean;
+  /**
+   * The custom kinds of which the source knows without their definitions, in the version in which it has their objects.
+   * `areDefined`: all CustomResourceDefinitions were read, so the answer is worth no request.
+   */
+  readonly customKinds?: ((areDefined: boolean) => Promise<readonly CustomKind[]>) | undefined;
   /** Lists a resource. A refused list is a gap and no error. */
   collect(resource: AnyResource, request: CollectRequest): Promise<Collected>;
   /** Reads a document. A refused or missing document is a gap and no error. */

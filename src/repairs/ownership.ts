@@ -1,4 +1,6 @@
 import type { AnyObject } from '../evidence/table.ts';
+import { withGroup } from '../resources/api-groups.ts';
+import { controllerOf } from '../resources/controller-of.ts';
 import { ownerOf } from '../resources/owner-of.ts';
 import { formatRef, toRef } from '../resources/to-ref.ts';
 import { ifSeen } from '../sdk/define-check.ts';
@@ -14,8 +16,9 @@ const builtinOwners =
 /** Tools mark their objects. A tool that runs another tool comes first: Flux runs Helm. */
 function managerOf(object: AnyObject): Manager | undefined {
   const { labels = {}, annotations = {}, managedFields = [] } = object.metadata;
-  const owner = ownerOf(object);
-  if (owner && !builtinOwners.test(owner.kind)) return ['An operator', `${owner.kind} ${owner.name}`];
+  const owner = ownerOf(object) && withGroup(controllerOf(object), object);
+  if (owner && (owner.group !== undefined || !builtinOwners.test(owner.kind)))
+    return ['An operator', `${owner.kind} ${owner.name}`];
   // Pods get the labels of their template.
   if (owner) return undefined;
   // https://fluxcd.io/flux/components/helm/helmreleases/ and https://fluxcd.io/flux/components/kustomize/kustomizations/

@@ -1,4 +1,4 @@
-import { deploymentAbove, ownerOf } from './owner-of.ts';
+import { deploymentAbove, ownerOf, rolloutAbove } from './owner-of.ts';
 import type { Ref } from './resource.ts';
 import { toRef } from './to-ref.ts';
 import type { Metadata } from './wire.ts';
@@ -14,7 +14,9 @@ export function controllerOf(object: { readonly kind: string; readonly metadata:
   // A Node owns mirror Pods such as `etcd-worker-1`. The name of the Pod tells more than the name of the Node.
   if (!owner || owner.kind === 'Node') return toRef(object);
   const cronJob = owner.kind === 'Job' ? cronJobOf(owner.name, object.metadata.creationTimestamp) : undefined;
-  return cronJob ? { ...owner, kind: 'CronJob', name: cronJob } : (deploymentAbove(owner, object) ?? owner);
+  return cronJob
+    ? { ...owner, kind: 'CronJob', name: cronJob }
+    : (deploymentAbove(owner, object) ?? rolloutAbove(owner, object) ?? owner);
 }
 
 /**

@@ -14,12 +14,21 @@ export function ownerOf(object: { readonly metadata: Metadata }): Ref | undefine
  * `pod-template-hash: 5f7d`. Undefined: the owner is not a ReplicaSet of a Deployment.
  * https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#pod-template-hash-label
  */
-export function deploymentAbove(
+export const deploymentAbove = (owner: Ref, pod: { readonly metadata: Metadata }): Ref | undefined =>
+  aboveReplicaSet(owner, pod.metadata.labels?.['pod-template-hash'], { kind: 'Deployment' });
+
+/** The Rollout of Argo Rollouts above the owner of a Pod, like `deploymentAbove`. */
+export const rolloutAbove = (owner: Ref, pod: { readonly metadata: Metadata }): Ref | undefined =>
+  aboveReplicaSet(owner, pod.metadata.labels?.['rollouts-pod-template-hash'], {
+    kind: 'Rollout',
+    group: 'argoproj.io',
+  });
+
+const aboveReplicaSet = (
   { kind, namespace, name }: Ref,
-  { metadata }: { readonly metadata: Metadata },
-): Ref | undefined {
-  const hash = kind === 'ReplicaSet' ? metadata.labels?.['pod-template-hash'] : undefined;
-  return hash && name.endsWith(`-${hash}`)
-    ? { kind: 'Deployment', namespace, name: name.slice(0, -hash.length - 1) }
+  hash: string | undefined,
+  type: Pick<Ref, 'kind' | 'group'>,
+): Ref | undefined =>
+  kind === 'ReplicaSet' && hash && name.endsWith(`-${hash}`)
+    ? { ...type, namespace, name: name.slice(0, -hash.length - 1) }
     : undefined;
-}

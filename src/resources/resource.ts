@@ -9,6 +9,8 @@ export interface Ref {
   readonly kind: string;
   readonly namespace?: string | undefined;
   readonly name: string;
+  /** The API group of a custom object. Several groups can have a kind of the same name. */
+  readonly group?: string | undefined;
 }
 
 export type Labels = Readonly<Record<string, string>>;
@@ -98,6 +100,10 @@ export interface Resource<Id extends string, T> {
    * a recording, the values are hidden already, and the added fields are there.
    */
   readonly describe?: (object: Readonly<Record<string, unknown>>) => Readonly<Record<string, unknown>>;
+  /** Returns the paths of the only fields to keep beside the metadata. All other fields are dropped, as by `drops`. */
+  readonly only?: (object: unknown) => readonly (readonly string[])[];
+  /** Set if the resource stands for many custom kinds. The runner finds these kinds in the cluster. */
+  readonly family?: 'all' | 'with-sheet';
   /** Finds the connections of an object to other objects. */
   readonly links?: (object: T) => Links;
   /** Never set. Carries the type of the objects for the compiler. */
@@ -116,13 +122,16 @@ export const defineResource =
     resource;
 
 /** The kind of a resource: `Pod` for `v1/Pod`. */
-export const kindOf = (resource: AnyResource): string => resource.id.slice(resource.id.lastIndexOf('/') + 1);
+export const kindOf = (resource: Pick<AnyResource, 'id'>): string =>
+  resource.id.slice(resource.id.lastIndexOf('/') + 1);
 
 /** The API version of a resource: `apps/v1` for `apps/v1/Deployment`. */
-export const apiVersionOf = (resource: AnyResource): string => resource.id.slice(0, resource.id.lastIndexOf('/'));
+export const apiVersionOf = (resource: Pick<AnyResource, 'id'>): string =>
+  resource.id.slice(0, resource.id.lastIndexOf('/'));
 
 /** The API group of a resource: `apps` for `apps/v1/Deployment`. The core group is `''`, as for `v1/Pod`. */
-export const groupOf = (resource: AnyResource): string => apiVersionOf(resource).split('/').slice(0, -1).join('/');
+export const groupOf = (resource: Pick<AnyResource, 'id'>): string =>
+  apiVersionOf(resource).split('/').slice(0, -1).join('/');
 
 /** Is the value a resource? The modules of resources also export functions. */
 export const isResource = (value: unknown): value is AnyResource =>

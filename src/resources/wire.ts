@@ -33,6 +33,7 @@ export interface ManagedField {
 export interface Metadata {
   readonly name: string;
   readonly namespace?: string | undefined;
+  readonly generateName?: string | undefined;
   readonly uid?: string | undefined;
   /** Grows with each change of the object. On etcd, the revision of the whole store after the change. */
   readonly resourceVersion?: string | undefined;

@@ -3,6 +3,7 @@ export const relations = [
   'same-object',
   'same-pod',
   'owner',
+  'part',
   'selector',
   'reference',
   'related',

@@ -42,6 +42,7 @@ export interface Gap {
   /**
    * Why this gap does not block. `beyond-namespace`: the run examines namespaces, and the role `view` there would not show
    * this evidence either. `older-recording`: the version of kubefault that made the recording could not record it.
+   * `optional-kind`: the list of a custom kind was refused or not recorded, and no sheet of the team asks for the kind.
    */
-  readonly exempt?: 'beyond-namespace' | 'older-recording';
+  readonly exempt?: 'beyond-namespace' | 'older-recording' | 'optional-kind';
 }

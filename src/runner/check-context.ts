@@ -36,6 +36,7 @@ export const contextOf = (
       subject.reports.push({
         finding: at.unless ? { ...finding, mayBeMeant: true } : finding,
         findRelated,
+        findSupplied: at.supplies,
         unless: at.unless,
       });
     },

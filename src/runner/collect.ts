@@ -1,11 +1,13 @@
 import type { AnyDocument } from '../documents/document.ts';
 import { type DocumentRequest, DocumentTable, documentGap, nameOf } from '../evidence/document-table.ts';
-import { EvidenceReader, type ReadStep } from '../evidence/evidence-reader.ts';
+import { EvidenceReader, type FamilyMembers, type ReadStep } from '../evidence/evidence-reader.ts';
 import { anytime } from '../evidence/interval.ts';
 import type { Source } from '../evidence/source.ts';
 import { Table } from '../evidence/table.ts';
+import { CustomResourceDefinition } from '../resources/index.ts';
 import type { AnyResource } from '../resources/resource.ts';
 import type { Gap } from '../results/gap.ts';
+import { installedResources, membersOf } from './custom-kinds.ts';
 import type { FindingTimes } from './finding-times.ts';
 import { capabilityOf, type Plan } from './plan.ts';
 
@@ -28,6 +30,7 @@ export class Evidence {
   #tables = new Map<string, Table>();
   /** How many documents of each kind were fetched. `lookAgain` sets the count of a kind back to 0. */
   #fetched = new Map<string, number>();
+  #families: ReadonlyMap<string, FamilyMembers> = new Map();
   #reader: EvidenceReader | undefined;
 
   constructor(source: Source, plan: Plan, namespaces: readonly string[] | undefined) {
@@ -57,18 +60,45 @@ export class Evidence {
    * read, these results are out of date, so a new reader is created.
    */
   get reader(): EvidenceReader {
-    this.#reader ??= new EvidenceReader([...this.#tables.values()], this.documents);
+    this.#reader ??= new EvidenceReader([...this.#tables.values()], this.documents, this.#families);
     return this.#reader;
   }
 
   /** Creates a reader that calls `onRead` for each part of the evidence that an examination reads. */
   readerFor(onRead: (step: ReadStep) => void): EvidenceReader {
-    return new EvidenceReader([...this.#tables.values()], this.documents, onRead);
+    return new EvidenceReader([...this.#tables.values()], this.documents, this.#families, onRead);
   }
 
   /** Reads the lists of these resources. A list that was read before is read again. */
-  async list(resources: readonly AnyResource[] = this.#plan.resources): Promise<void> {
+  async list(resources: readonly AnyResource[]): Promise<void> {
     this.#replace(await this.#collect(resources));
+  }
+
+  /** Reads all lists of the plan. The custom kinds come last, because a cluster can have a thousand. */
+  async listPlanned(): Promise<void> {
+    await this.list(this.#plan.resources);
+    await this.listFamilies(this.#plan.families);
+  }
+
+  /** Reads the lists of the installed members of these families, unless they are read already. */
+  async listFamilies(families: readonly AnyResource[]): Promise<void> {
+    if (families.length === 0) return;
+    const installed = await this.installed(families);
+    const members = membersOf(installed, await this.#definitions(), { ...this.#plan, families });
+    this.#families = new Map([...members, ...this.#families]);
+    await this.list(installed.filter(({ id }) => !this.#tables.has(id)));
+  }
+
+  /** Finds the installed members of these families. */
+  async installed(families: readonly AnyResource[]): Promise<readonly AnyResource[]> {
+    const definitions = await this.#definitions();
+    const offered = (await this.#source.customKinds?.(!definitions.gap)) ?? [];
+    return installedResources(definitions, offered, { ...this.#plan, families });
+  }
+
+  async #definitions(): Promise<Table> {
+    if (!this.#tables.has(CustomResourceDefinition.id)) await this.list([CustomResourceDefinition]);
+    return this.#tables.get(CustomResourceDefinition.id) as Table;
   }
 
   #collect(resources: readonly AnyResource[]): Promise<readonly Table[]> {

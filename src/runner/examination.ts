@@ -37,6 +37,10 @@ export interface ObjectFinding {
    */
   readonly settles: number | undefined;
   readonly related: readonly Ref[];
+  readonly supplies: readonly Ref[];
+  readonly standsAlone: boolean;
+  /** The version of kubefault that began to report such objects. Undefined: the version that added the check. */
+  readonly addedIn: string | undefined;
   readonly notCausedBy: readonly string[];
   readonly path: readonly (string | number)[] | undefined;
   readonly evidence: readonly string[];

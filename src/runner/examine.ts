@@ -6,7 +6,7 @@ import type { Evidence } from './collect.ts';
 import { type Examination, notExamined } from './examination.ts';
 import type { ExamineOptions } from './examine-options.ts';
 import { Examiner, examineCheck } from './examiner.ts';
-import { documentsOf, enrichesOf, readsOf, subjectsOf } from './plan.ts';
+import { documentsOf, enrichesOf, readsOf } from './plan.ts';
 import type { Registered } from './registry.ts';
 import { runInSandbox, TimedOut } from './sandbox.ts';
 
@@ -124,10 +124,13 @@ function notBegun({ check }: Registered): Examination {
 const objectsAtOnce = 200;
 
 /**
- * How many of these parts are examined in one sandbox, because a sandbox takes a millisecond to begin. Handlers of signals
+ * How many objects are examined in one sandbox, because a sandbox takes a millisecond to begin. Handlers of signals
  * run between two sandboxes.
  */
-const partsPerSandbox = 5;
+const objectsPerSandbox = 1_000;
+
+/** Lets handlers of signals and writers of reports run, and then asks the signal. */
+const isAborted = (signal: AbortSignal): Promise<boolean> => setImmediate().then(() => signal.aborted);
 
 /** A check while it examines. */
 interface Running {
@@ -157,25 +160,23 @@ async function examineTogether(
       state: 'works',
     }),
   );
-  const lists = all.flatMap(check => subjectsOf(check.entry.check).map((subject, list) => ({ check, subject, list })));
-  for (const group of groupBy(lists, ({ subject }) => subject.id).values()) {
-    const table = reader.table((group[0] as (typeof group)[number]).subject);
-    // An empty list is examined too, because the list can have a gap.
-    const parts = Math.max(1, Math.ceil(table.objects.length / objectsAtOnce));
-    const starts = Array.from({ length: parts }, (_, part) => part * objectsAtOnce);
-    for (let next = 0; next < parts; next += partsPerSandbox) {
-      // Lets handlers of signals and writers of reports run.
-      await setImmediate();
-      if (signal.aborted) return interrupted(all);
-      const examinations = starts.slice(next, next + partsPerSandbox).flatMap(start =>
-        group.map(({ check, list }) => ({
-          check,
-          work: () => check.examination.examineObjects(table, list, start, start + objectsAtOnce),
-        })),
-      );
-      examineParts(examinations, limit);
+  const lists = all.flatMap(check => check.examination.subjectTables.map((table, list) => ({ check, table, list })));
+  let batch: PartOfCheck[] = [];
+  let objectsInBatch = 0;
+  // An empty list is examined too, because the list can have a gap.
+  for (const [table, group] of groupBy(lists, ({ table }) => table))
+    for (let start = 0; start === 0 || start < table.objects.length; start += objectsAtOnce) {
+      const end = Math.min(start + objectsAtOnce, table.objects.length);
+      for (const { check, list } of group)
+        batch.push({ check, work: () => check.examination.examineObjects(table, list, start, end) });
+      objectsInBatch += end - start;
+      if (objectsInBatch < objectsPerSandbox) continue;
+      if (await isAborted(signal)) return interrupted(all);
+      examineParts(batch, limit);
+      [batch, objectsInBatch] = [[], 0];
     }
-  }
+  if (await isAborted(signal)) return interrupted(all);
+  examineParts(batch, limit);
   examineParts(
     all.map(check => ({ check, work: () => check.examination.examineAbsent() })),
     limit,

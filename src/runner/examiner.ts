@@ -86,8 +86,8 @@ export class Examiner implements Examination {
     this.#check = check;
     this.#evidence = evidence;
     this.#options = options;
-    const deciding = new Set([...readsOf(check), ...documentsOf(check)].map(({ id }) => id));
-    const declared = new Set([...deciding, ...enrichesOf(check).map(({ id }) => id)]);
+    const deciding = new Set([...evidence.withMembers(readsOf(check)), ...documentsOf(check)].map(({ id }) => id));
+    const declared = new Set([...deciding, ...evidence.withMembers(enrichesOf(check)).map(({ id }) => id)]);
     const keeps = new Set(check.keeps);
     const wanted = (want: DocumentRequest): void => {
       this.#wants.push(want);
@@ -158,9 +158,13 @@ export class Examiner implements Examination {
 
   /** Examines all subjects, and then the expected objects that do not exist. */
   run(): void {
-    for (const [i, resource] of subjectsOf(this.#check).entries())
-      this.examineObjects(this.#evidence.table(resource), i);
+    for (const [i, table] of this.subjectTables.entries()) this.examineObjects(table, i);
     this.examineAbsent();
+  }
+
+  /** The lists of the objects to examine. */
+  get subjectTables(): readonly Table[] {
+    return subjectsOf(this.#check).flatMap(resource => this.#evidence.tablesOf(resource));
   }
 
   /** Examines objects of a list of subjects. `list` is the position of the list among all lists of subjects. */
@@ -179,7 +183,7 @@ export class Examiner implements Examination {
 
   /** Calls the check for each expected object that surely does not exist. */
   examineAbsent(): void {
-    const tables = subjectsOf(this.#check).map(resource => this.#evidence.table(resource));
+    const tables = this.subjectTables;
     let position = tables.length * positionsPerList;
     for (const expected of (this.#check.expects ?? []) as readonly Ref[]) {
       const table = tables.find(({ resource }) => kindOf(resource) === expected.kind);
@@ -337,13 +341,17 @@ export class Examiner implements Examination {
       const gapLines = this.#linesOf(table, () => {
         for (const ref of reports[i]?.findRelated?.(reader) ?? []) related.push(ref);
       });
+      const supplies: Ref[] = [];
+      this.#linesOf(table, () => {
+        for (const ref of reports[i]?.findSupplied?.(reader) ?? []) supplies.push(ref);
+      });
       const uniqueLines = [...new Set([...gapLines, ...linesOfCheck])];
       const evidence = uniqueLines.slice(0, maxLines).map(line => String(line).slice(0, longestLine));
       let commands: ObjectFinding['commands'];
       this.#linesOf(table, () => {
         commands = finding.buildCommands?.(reader);
       });
-      return { ...finding, related, evidence, commands, buildCommands: undefined };
+      return { ...finding, related, supplies, evidence, commands, buildCommands: undefined };
     });
   }
 

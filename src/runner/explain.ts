@@ -2,7 +2,8 @@ import { causes, type PlacedFinding } from '../causes/causes.ts';
 import { type ClusterObjects, placeOf } from '../causes/place.ts';
 import type { AnyObject, Table } from '../evidence/table.ts';
 import { groupBy } from '../group-by.ts';
-import { kindOf, ownerOf, type Pod, type Ref } from '../resources/index.ts';
+import { withGroup } from '../resources/api-groups.ts';
+import { type Links, ownerOf, type Pod, type Ref } from '../resources/index.ts';
 import { matches } from '../resources/matches.ts';
 import { formatRef, toRef } from '../resources/to-ref.ts';
 import type { Cause } from '../results/cause.ts';
@@ -16,6 +17,8 @@ import { latest } from '../sdk/time.ts';
 import type { Evidence } from './collect.ts';
 import type { ExaminedCheck } from './examine.ts';
 import { findingId } from './finding-id.ts';
+import { ObjectIndex } from './object-index.ts';
+import { causedByOf } from './registry.ts';
 import type { RunOptions } from './run-options.ts';
 
 interface ExplainOptions extends Pick<RunOptions, 'plan' | 'settings' | 'pending' | 'failOn' | 'onlyNew'> {
@@ -28,8 +31,9 @@ interface ExplainOptions extends Pick<RunOptions, 'plan' | 'settings' | 'pending
 /** Finds which findings of a run explain others. */
 export function explain(run: ExplainOptions): readonly Cause[] {
   const { plan, pending = {}, results, failOn, onlyNew } = run;
-  const objects = objectsOf(run.evidence);
-  const placed = run.examined.flatMap(check => placedFindings(check, objects, run.settings));
+  const index = new ObjectIndex(run.evidence.tables);
+  const objects = objectsOf(run.evidence, index);
+  const placed = run.examined.flatMap(check => placedFindings(check, objects, index, run.settings));
   const placedIds = new Set(placed.map(({ finding }) => finding));
   // Findings about waivers, such as an expired waiver, come from no check and are on no object of the cluster.
   const others = results.flatMap(({ check, findings }) =>
@@ -44,7 +48,7 @@ export function explain(run: ExplainOptions): readonly Cause[] {
   );
 
   const findings = new Map(results.flatMap(result => result.findings.map(finding => [finding.id, finding] as const)));
-  const causedBy = new Map(plan.registered.map(({ id, check }) => [id, check.causedBy]));
+  const causedBy = causedByOf(plan.registered);
   const completeChecks = new Set(results.filter(result => !isIncomplete(result)).map(({ check }) => check.id));
   return causes([...placed, ...others], {
     causedBy: check => causedBy.get(check) ?? pending[check]?.causedBy,
@@ -57,11 +61,13 @@ export function explain(run: ExplainOptions): readonly Cause[] {
 function placedFindings(
   { entry, examination }: ExaminedCheck,
   objects: ClusterObjects,
+  { distinct }: ObjectIndex,
   settings: Settings,
 ): readonly PlacedFinding[] {
   return examination.reported.map(found => {
     const { id, on: controller } = findingId(entry.id, found);
     const { since, recurs, notCausedBy, object } = found;
+    const on = (object && ifSeen(() => withGroup(found.on, object))) ?? found.on;
     return {
       finding: id,
       check: entry.id,
@@ -70,7 +76,10 @@ function placedFindings(
       isWarning: (entry.check.messages[found.message] as Message | undefined)?.isWarning === true,
       podCreated: latest([found.on, ...found.related].flatMap(ref => creationOfControlledPod(ref, objects) ?? [])),
       notCausedBy,
-      place: placeOf(found.on, controller, found.related, objects),
+      place: {
+        ...placeOf(distinct(on), distinct(controller), found.related.map(distinct), objects),
+        supplies: found.supplies.map(ref => formatRef(distinct(ref))),
+      },
       isNeededByOtherPods: isNeededByOtherPods(object, settings),
     };
   });
@@ -83,38 +92,49 @@ function creationOfControlledPod(ref: Ref, { find }: ClusterObjects): string | u
 }
 
 /** Gives the search for causes access to the objects that the run has read. */
-function objectsOf({ tables }: Evidence): ClusterObjects {
-  const byKind = groupBy(tables, ({ resource }) => kindOf(resource));
+function objectsOf({ tables }: Evidence, index: ObjectIndex): ClusterObjects {
   let byOwner: ReadonlyMap<string, readonly { readonly ref: Ref }[]> | undefined;
   return {
-    find: ref => {
-      for (const table of byKind.get(ref.kind) ?? []) {
-        const object = table.peek(ref);
-        if (object) return { object, links: () => table.resource.links?.(object) ?? {} };
-      }
-      return undefined;
+    find: distinctRef => {
+      const ref = { ...distinctRef, kind: distinctRef.kind.replace(/\..*/, '') };
+      const table = index.tableOf(ref);
+      const object = table?.peek(ref);
+      return table && object && { object, links: () => linksOf(table, object, index) };
     },
     ownedBy: owner => {
       // Most runs never ask for owned objects. So this index is built when the first question comes.
       byOwner ??= groupBy(
-        tables.flatMap(table => table.objects.flatMap(object => ownershipOf(table, object))),
+        tables.flatMap(table => table.objects.flatMap(object => ownershipOf(table, object, index))),
         ownership => ownership.owner,
       );
       return (byOwner.get(owner) ?? []).map(({ ref }) => ref);
     },
     selectedBy: ({ kind, namespace, labels }) =>
-      (byKind.get(kind) ?? [])
+      index
+        .tablesOf({ kind })
         // `list` throws if the namespace has a gap.
         .filter(table => !table.gapIn(namespace))
         .flatMap(table => table.list({ namespace, labels }).map(toRef)),
   };
 }
 
+/** The links of an object. The name of its owner is distinct. Throws if a link needs a masked value. */
+function linksOf({ resource }: Table, object: AnyObject, { distinct }: ObjectIndex): Links {
+  const links = resource.links?.(object) ?? (resource.custom ? { owner: ownerOf(object) } : {});
+  const owner = links.owner && withGroup(links.owner, object);
+  // Spreading the links would call their getters, which can throw.
+  return owner?.group === undefined ? links : Object.create(links, { owner: { value: distinct(owner) } });
+}
+
 /** The owner of an object, with the object. Empty if the object has no owner, or if the owner cannot be read. */
-function ownershipOf({ resource }: Table, object: AnyObject): readonly { readonly owner: string; readonly ref: Ref }[] {
+function ownershipOf(
+  table: Table,
+  object: AnyObject,
+  index: ObjectIndex,
+): readonly { readonly owner: string; readonly ref: Ref }[] {
   try {
-    const owner = resource.links?.(object).owner;
-    return owner ? [{ owner: formatRef(owner), ref: toRef(object) }] : [];
+    const { owner } = linksOf(table, object, index);
+    return owner ? [{ owner: formatRef(owner), ref: index.distinct(withGroup(toRef(object), object)) }] : [];
   } catch {
     // Reading a masked owner throws. The function `links` of a plugin can throw too.
     return [];

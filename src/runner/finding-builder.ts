@@ -77,6 +77,9 @@ export class FindingBuilder {
       state: 'unsettled',
       settles: undefined,
       related: typeof at.related === 'function' ? [] : (at.related ?? []),
+      supplies: [],
+      standsAlone: at.standsAlone === true,
+      addedIn: at.addedIn,
       notCausedBy: this.#validCauses(at.notCausedBy),
       path: at.path,
       evidence: [],
@@ -150,13 +153,16 @@ export class FindingBuilder {
  * and the grace begins when the run first saw the finding.
  */
 function isGraceOver(
-  { since = '', grace }: ObjectFinding,
+  { since = '', grace, recurs }: ObjectFinding,
   isDated: boolean,
   seen: FindingTime | undefined,
   now: Interval,
 ): boolean {
-  if (isDated) return grace === 0 || isOlder(since, grace, now) === true;
-  return seen ? now.from - seen.first.to >= grace : grace === 0;
+  const isSeenLongEnough = seen ? now.from - seen.first.to >= grace : grace === 0;
+  // The `since` of a problem that recurs can move with each look.
+  return isDated
+    ? grace === 0 || isOlder(since, grace, now) === true || (recurs && isSeenLongEnough)
+    : isSeenLongEnough;
 }
 
 /** Replaces each `{name}` in the text of a message by the data of the report. */

@@ -1,4 +1,5 @@
 import type { AnyObject } from '../evidence/table.ts';
+import { withGroup } from '../resources/api-groups.ts';
 import { controllerOf } from '../resources/controller-of.ts';
 import type { Pod } from '../resources/pod.ts';
 import type { Ref } from '../resources/resource.ts';
@@ -14,9 +15,26 @@ import type { ObjectFinding } from './examination.ts';
  * the Node.
  */
 export function findingId(check: string, found: ObjectFinding): { readonly id: string; readonly on: Ref } {
-  const { on, node } = found.object ? topControllerOf(found.object) : { on: found.on };
+  const { on, node } = found.object ? topControllerOf(found.object, found.standsAlone) : { on: found.on };
   const parts = [check, formatRef(on), node, found.message, found.key];
   return { id: parts.filter(part => part !== undefined).join(' | '), on };
+}
+
+/** The findings of one id, and the object that the id names. */
+interface FindingGroup {
+  readonly on: Ref;
+  readonly members: ObjectFinding[];
+}
+
+export function groupedById(check: string, reported: readonly ObjectFinding[]): ReadonlyMap<string, FindingGroup> {
+  const groups = new Map<string, FindingGroup>();
+  for (const found of reported) {
+    const { id, on } = findingId(check, found);
+    const group = groups.get(id);
+    if (group) group.members.push(found);
+    else groups.set(id, { on, members: [found] });
+  }
+  return groups;
 }
 
 /** The object that reports name for a finding, instead of a single Pod. */
@@ -27,11 +45,11 @@ export interface TopController {
 }
 
 /** The controller of an object, for the id of a finding. A rollout does not change this controller. */
-export function topControllerOf(object: AnyObject): TopController {
+export function topControllerOf(object: AnyObject, standsAlone = false): TopController {
   // If the recording hides the owner, the finding is about the object itself.
   return ifSeen(
     () => {
-      const on = controllerOf(object);
+      const on = withGroup(standsAlone ? toRef(object) : controllerOf(object), object);
       const node = on.kind === 'DaemonSet' && object.kind === 'Pod' ? (object as Pod).spec?.nodeName : undefined;
       return node ? { on, node } : { on };
     },

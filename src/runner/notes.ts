@@ -1,8 +1,15 @@
 import { baselineNotes } from '../baseline/baseline-notes.ts';
 import { PodLogSample, ProbePlaces } from '../documents/index.ts';
+import type { Table } from '../evidence/table.ts';
+import { CustomResourceDefinition } from '../resources/index.ts';
 import type { CheckResult } from '../results/result.ts';
+import type { Sheet } from '../sdk/custom-resources/sheet.ts';
+import { isSheetOf } from '../sdk/custom-resources/sheets.ts';
+import { nearestHint } from '../text/nearest.ts';
 import { plural } from '../text/plural.ts';
 import type { Evidence } from './collect.ts';
+import { groupAndKindIn } from './custom-kinds.ts';
+import type { Plan } from './plan.ts';
 import { notWaitedFor } from './report.ts';
 import type { RunOptions } from './run-options.ts';
 
@@ -36,4 +43,18 @@ export function notesOnSamples({ documents }: Evidence): readonly string[] {
       ? [`The network was tested from ${tested.length} of ${plural(places.nodes, 'Node')}: ${tested.join(', ')}.`]
       : []),
   ];
+}
+
+/** Names the sheets of a team that match no installed kind. A misspelt kind would otherwise go unnoticed. */
+export function notesOnSheets({ families, sheets }: Plan, tables: readonly Table[]): readonly string[] {
+  const definitions = tables.find(({ resource }) => resource.id === CustomResourceDefinition.id);
+  if (families.length === 0 || definitions?.gap) return [];
+  const installed = tables.filter(({ resource }) => resource.custom).map(({ resource }) => groupAndKindIn(resource));
+  const nameOf = ({ kind, group }: Sheet): string => (kind === undefined ? group : `${kind}.${group}`);
+  return sheets
+    .filter(sheet => !sheet.ignore && !installed.some(kind => isSheetOf(sheet, kind)))
+    .map(
+      sheet =>
+        `No installed kind matches the sheet for ${nameOf(sheet)}${nearestHint(nameOf(sheet), installed.map(nameOf)) || '.'}`,
+    );
 }

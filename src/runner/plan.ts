@@ -3,11 +3,13 @@ import { type AnyDocument, isDocument } from '../documents/document.ts';
 import { failure } from '../errors.ts';
 import { groupBy } from '../group-by.ts';
 import { builtinResources } from '../resources/builtin-resources.ts';
-import { type Capability, Namespace, Node } from '../resources/index.ts';
+import { type Capability, CustomResourceDefinition, Namespace, Node } from '../resources/index.ts';
 import { type AnyResource, groupOf, type Ref } from '../resources/resource.ts';
 import type { Profile, Shard } from '../results/event.ts';
 import type { AnyCheck } from '../sdk/check.ts';
+import type { Sheet } from '../sdk/custom-resources/sheet.ts';
 import { nearestHint } from '../text/nearest.ts';
+import type { CustomKindsPlan } from './custom-kinds.ts';
 import type { Registered } from './registry.ts';
 
 export interface Selection {
@@ -22,13 +24,15 @@ export interface Selection {
   readonly shard?: Shard | undefined;
   /** What the run may do. Default: `allowedByDefault`. */
   readonly allowed?: ReadonlySet<Capability>;
+  /** The sheets of the configuration and of plugins. */
+  readonly sheets?: readonly Sheet[] | undefined;
 }
 
 /** The capabilities of a run without `--allow`. */
 export const allowedByDefault: readonly Capability[] = ['api', 'events', 'logs'];
 
 /** The checks of a run, and the evidence that they need. */
-export interface Plan {
+export interface Plan extends CustomKindsPlan {
   readonly selected: readonly Registered[];
   /** The selected profile. Undefined if single checks were named. */
   readonly profile: Profile | undefined;
@@ -36,7 +40,7 @@ export interface Plan {
   readonly registered: readonly Registered[];
   readonly notSelected: readonly { readonly check: string; readonly reason: string }[];
   readonly shard?: Shard | undefined;
-  /** Sorted by id. */
+  /** Sorted by id, and without families. */
   readonly resources: readonly AnyResource[];
   /** Resources that only decorate findings, and that the run is not allowed to read. */
   readonly withheld: readonly AnyResource[];
@@ -60,6 +64,7 @@ export function plan(registered: readonly Registered[], selection: Selection, al
     registered,
     notSelected,
     allowed,
+    sheets: selection.sheets ?? [],
     ...evidenceFor(selected, [...always, ...also], allowed),
     keeps: new Set(selected.flatMap(({ check }) => check.keeps ?? [])),
   };
@@ -110,7 +115,7 @@ function evidenceFor(
   selected: readonly Registered[],
   always: readonly AnyResource[],
   allowed: Plan['allowed'],
-): Pick<Plan, 'resources' | 'documents' | 'withheld'> {
+): Pick<Plan, 'resources' | 'families' | 'documents' | 'withheld'> {
   const resources = new Map(always.map(resource => [resource.id, resource]));
   const documents = new Map<string, AnyDocument>();
   const withheld = new Map<string, AnyResource>();
@@ -128,7 +133,15 @@ function evidenceFor(
       else if (isAllowed) documents.set(extra.id, extra);
     }
   }
-  return { resources: sortedById(resources), documents: sortedById(documents), withheld: sortedById(withheld) };
+  const families = sortedById(resources).filter(({ family }) => family);
+  if (families.length > 0)
+    resources.set(CustomResourceDefinition.id, resources.get(CustomResourceDefinition.id) ?? CustomResourceDefinition);
+  return {
+    resources: sortedById(resources).filter(({ family }) => !family),
+    families,
+    documents: sortedById(documents),
+    withheld: sortedById(withheld),
+  };
 }
 
 const sortedById = <T>(byId: ReadonlyMap<string, T>): readonly T[] =>

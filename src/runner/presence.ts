@@ -57,7 +57,9 @@ function emptyNamespaces(
   // With `--shard`, another run may examine objects of these namespaces.
   if (shard) return [];
   const subjects = new Set(selected.flatMap(({ check }) => subjectsOf(check).map(({ id }) => id)));
-  const examined = tables.filter(({ resource }) => subjects.has(resource.id));
+  const examined = tables.filter(
+    ({ resource, gap }) => subjects.has(resource.id) || (resource.only !== undefined && !gap),
+  );
   return namespaces.filter(namespace => !examined.some(table => mayHaveObjects(table, namespace)));
 }
 

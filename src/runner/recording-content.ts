@@ -11,6 +11,7 @@ import type { DocumentRequest } from '../evidence/document-table.ts';
 import type { Table } from '../evidence/table.ts';
 import { builtinResources } from '../resources/builtin-resources.ts';
 import { type AnyResource, Cluster, Node, Pod } from '../resources/index.ts';
+import { CustomResource } from '../sdk/custom-resources/resources.ts';
 import { type ContainerStatus, containerStatuses, isFinished } from '../sdk/pods.ts';
 import type { Evidence } from './collect.ts';
 import { capabilityOf, type Plan } from './plan.ts';
@@ -19,6 +20,7 @@ import { capabilityOf, type Plan } from './plan.ts';
 export async function completeForRecording(evidence: Evidence, plan: Plan): Promise<void> {
   const listed = new Set(evidence.tables.map(({ resource }) => resource.id));
   await evidence.list(resourcesToRecord(plan).filter(({ id }) => !listed.has(id)));
+  await evidence.listFamilies([CustomResource]);
   for (const wants of documentsToRecord(evidence.tables, evidence.namespaces)) await evidence.fetch(wants);
 }
 

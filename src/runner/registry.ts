@@ -42,5 +42,16 @@ export const pendingOf = (plugins: readonly Plugin[]): Readonly<Record<string, P
     ),
   );
 
+/** For each check, the checks that can explain its findings: its own `causedBy`, and `explains` of the others. */
+export function causedByOf(registered: readonly Registered[]): ReadonlyMap<string, AnyCheck['causedBy']> {
+  const all = new Map(registered.map(({ id, check }) => [id, check.causedBy]));
+  for (const { id, check } of registered)
+    for (const [effect, relations] of Object.entries(check.explains ?? {})) {
+      const declared = all.get(effect);
+      if (all.has(effect)) all.set(effect, { ...declared, [id]: [declared?.[id] ?? [], relations].flat() });
+    }
+  return all;
+}
+
 /** The full id of a check: `service/x` for a built-in check, `acme:service/x` for a check of plugin `acme`. */
 const idOf = (plugin: Plugin, name: string): string => (plugin.name === builtin ? name : `${plugin.name}:${name}`);

@@ -1,16 +1,15 @@
 import { type Earlier, earlier } from '../documents/earlier.ts';
 import type { AnyObject, Table } from '../evidence/table.ts';
-import { groupBy } from '../group-by.ts';
 import { changeOf, type FoundChange, type Past, type Symptom } from '../repairs/changes.ts';
 import { ownershipOf } from '../repairs/ownership.ts';
 import { isComplete, type ReportedRepair, remedyOf } from '../repairs/remedy.ts';
 import { deletes } from '../repairs/shell-line.ts';
+import { withGroup } from '../resources/api-groups.ts';
 import {
   type AnyResource,
   ControllerRevision,
   DaemonSet,
   Deployment,
-  kindOf,
   Pod,
   type Ref,
   ReplicaSet,
@@ -25,15 +24,24 @@ import { workloadOf } from '../sdk/repairs.ts';
 import type { Evidence } from './collect.ts';
 import type { ObjectFinding } from './examination.ts';
 import type { ExaminedCheck } from './examine.ts';
-import { findingId } from './finding-id.ts';
+import { groupedById } from './finding-id.ts';
+import { ObjectIndex } from './object-index.ts';
 import type { RunOptions } from './run-options.ts';
 
 /** What a check has said about the repair of a finding. */
-export const reportedRepair = ({ repair, commands, data, on, object, confidence }: ObjectFinding): ReportedRepair => ({
+export const reportedRepair = ({
+  repair,
+  commands,
+  data,
+  on,
+  object,
+  standsAlone,
+  confidence,
+}: ObjectFinding): ReportedRepair => ({
   template: repair,
   commands,
   data,
-  object: (object && ifSeen(() => workloadOf(object))) ?? on,
+  object: (object && ifSeen(() => withGroup(standsAlone ? on : workloadOf(object), object))) ?? on,
   isSuspected: confidence === 'suspected',
 });
 
@@ -53,17 +61,14 @@ export async function withRepairs(
   run: RepairOptions,
 ): Promise<readonly CheckResult[]> {
   const { evidence, examined, causes, connection } = run;
-  const all = examined.flatMap(({ entry, examination }) =>
-    examination.reported.map(found => ({ found, ...findingId(entry.id, found) })),
+  const groups = new Map(
+    examined.flatMap(({ entry, examination }) => [...groupedById(entry.id, examination.reported)]),
   );
-  const membersOf = groupBy(all, ({ id }) => id);
   const roots = new Set(causes.map(({ finding }) => finding));
   const rootFindings = results.flatMap(({ findings }) => findings.filter(({ id }) => roots.has(id)));
   await listRevisions(rootFindings, run);
   const { tables } = evidence;
-  const byKind = groupBy(tables, ({ resource }) => kindOf(resource));
-  const tableOf = (ref: Ref): Table | undefined => byKind.get(ref.kind)?.find(table => table.peek(ref));
-  const find = (ref: Ref): AnyObject | undefined => tableOf(ref)?.peek(ref);
+  const { tableOf, find } = new ObjectIndex(tables);
   const historyOf = (ref: Ref): readonly Parameters<Evidence['documents']['find']>[0][] => {
     const table = run.plan.allowed.has('history') ? tableOf(ref) : undefined;
     return table ? [{ document: earlier(table.resource), key: { namespace: ref.namespace, name: ref.name } }] : [];
@@ -80,7 +85,7 @@ export async function withRepairs(
   const now = Math.max(...tables.map(({ at }) => at.from).filter(Number.isFinite));
 
   function repaired(finding: Finding): Finding {
-    const members = (membersOf.get(finding.id) ?? []).map(({ found }) => found);
+    const members = groups.get(finding.id)?.members ?? [];
     const example = exampleOf(members);
     if (!example) return finding;
     const links = referencesOf(example.object, tableOf(example.on));
@@ -138,7 +143,7 @@ const revisionLists: Readonly<Record<string, readonly AnyResource[]>> = {
 async function listRevisions(findings: readonly Finding[], { evidence, signal, limit }: RepairOptions): Promise<void> {
   if (signal?.aborted || limit?.reached !== undefined) return;
   const listed = new Set(evidence.tables.map(({ resource }) => resource.id));
-  const wanted = new Set(findings.flatMap(({ on }) => revisionLists[on.kind] ?? []));
+  const wanted = new Set(findings.flatMap(({ on }) => (on.group === undefined && revisionLists[on.kind]) || []));
   const missing = [...wanted].filter(({ id }) => !listed.has(id));
   if (missing.length > 0) await evidence.list(missing);
 }

@@ -11,7 +11,7 @@ import type { AnyCheck, Message } from '../sdk/check.ts';
 import type { Examination, ObjectFinding } from './examination.ts';
 import type { ExaminedCheck } from './examine.ts';
 import { type Exemptions, withExemptions } from './exemptions.ts';
-import { findingId } from './finding-id.ts';
+import { groupedById } from './finding-id.ts';
 import type { Registered } from './registry.ts';
 import { exampleOf, reportedRepair } from './repair.ts';
 
@@ -50,7 +50,10 @@ export const resultsOf = (
   options: Exemptions & { readonly failOn: Threshold },
 ): readonly CheckResult[] =>
   examined.map(({ entry, examination }) =>
-    withGate(withExemptions(resultOf(entry, examination, options.failOn), entry, tables, options), options.failOn),
+    withGate(
+      withExemptions(resultOf(entry, examination, options.failOn), { entry, examination }, tables, options),
+      options.failOn,
+    ),
   );
 
 /**
@@ -84,14 +87,9 @@ function describe(error: unknown): { message: string; stack?: string } {
  * by id.
  */
 function findingsOf(check: string, reported: readonly ObjectFinding[]): readonly Finding[] {
-  const groups = new Map<string, { readonly on: Ref; readonly members: ObjectFinding[] }>();
-  for (const found of reported) {
-    const { id, on } = findingId(check, found);
-    const group = groups.get(id);
-    if (group) group.members.push(found);
-    else groups.set(id, { on, members: [found] });
-  }
-  return [...groups].map(([id, { on, members }]) => joinFindings(id, on, members)).toSorted(worstFirst);
+  return [...groupedById(check, reported)]
+    .map(([id, { on, members }]) => joinFindings(id, on, members))
+    .toSorted(worstFirst);
 }
 
 /** Joins findings with the same id to one finding on the object `on`. */

@@ -19,7 +19,7 @@ import { unmet } from './expectations.ts';
 import { explain } from './explain.ts';
 import { FindingTimes } from './finding-times.ts';
 import { gate } from './gate.ts';
-import { noteOnYoungProblems, notesOnBaseline, notesOnSamples } from './notes.ts';
+import { noteOnYoungProblems, notesOnBaseline, notesOnSamples, notesOnSheets } from './notes.ts';
 import { missingEssentials, notesOnEmptyParts } from './presence.ts';
 import type { Registered } from './registry.ts';
 import { withRepairs } from './repair.ts';
@@ -40,7 +40,7 @@ export async function* run(options: RunOptions): AsyncGenerator<RunEvent> {
   yield startOf(options, clock);
 
   const began = clock.now();
-  await evidence.list();
+  await evidence.listPlanned();
   yield* listsRead(evidence, options);
   const expected = compareExpectations(options, evidence.tables);
   if (expected.broken.length > 0) throw failure('ERR_EXPECTATION', { reason: expected.broken.join('; ') });
@@ -68,6 +68,7 @@ export async function* run(options: RunOptions): AsyncGenerator<RunEvent> {
     ...notesOnBaseline(options, results, clusterUid),
     ...notesOnWaivers(options.waivers),
     ...notesOnSamples(evidence),
+    ...notesOnSheets(plan, evidence.tables),
     ...(deadline > clock.now() && source.kind === 'live' ? noteOnYoungProblems(results) : []),
   ];
   yield {
@@ -152,7 +153,8 @@ async function* examineUntilSettled(
     const restore = evidence.checkpoint();
     const isNewEvidence = await evidence.lookAgain(look.resources, look.documents);
     // All verdicts of a report rest on the same evidence. So checks without a problem are examined again too.
-    const affected = isNewEvidence && !isOver() ? plan.selected.filter(({ check }) => readsAnyOf(check, look)) : [];
+    const affected =
+      isNewEvidence && !isOver() ? plan.selected.filter(({ check }) => readsAnyOf(check, look, evidence.reader)) : [];
     findingTimes.beginLook(affected.map(({ id }) => id));
     const examined = await examineChecks(affected);
     if (isOver()) {
@@ -227,13 +229,12 @@ const uidOf = (tables: readonly Table[]): string | undefined =>
 
 /** The events that tell how many objects each list has. */
 function* listsRead({ tables }: Evidence, options: RunOptions): Generator<RunEvent> {
-  for (const { resource, objects, gap } of tables)
-    yield {
-      type: 'read',
-      resource: resource.id,
-      count: objects.length,
-      gaps: gap ? [withExemption(gap, tables, options)] : [],
-    };
+  for (const { resource, objects, gap } of tables) {
+    const gaps = gap ? [withExemption(gap, tables, options, { isOfFamily: resource.only !== undefined })] : [];
+    // Most custom kinds have no objects. A note names the kinds that were not read.
+    const isQuiet = resource.only && objects.length === 0 && gaps.every(({ exempt }) => exempt);
+    if (!isQuiet) yield { type: 'read', resource: resource.id, count: objects.length, gaps };
+  }
 }
 
 /** The events that tell how many documents of each kind were read. */

@@ -1,6 +1,7 @@
 import { type AnyDocument, isDocument } from '../documents/document.ts';
+import type { EvidenceReader } from '../evidence/evidence-reader.ts';
 import type { Table } from '../evidence/table.ts';
-import type { AnyResource } from '../resources/resource.ts';
+import { type AnyResource, kindOf } from '../resources/resource.ts';
 import type { GapReason } from '../results/gap.ts';
 import { reaches, type Threshold } from '../results/severity.ts';
 import type { AnyCheck } from '../sdk/check.ts';
@@ -52,7 +53,8 @@ export function nextLook(
     examination.reported.some(({ mayBeMeant }) => mayBeMeant) ? enrichesOf(entry.check) : [],
   );
   const listed = tables.flatMap(({ resource }) => (forUnless.some(({ id }) => id === resource.id) ? resource : []));
-  const resources = uniqueById([...open.flatMap(({ entry }) => readsOf(entry.check)), ...listed]);
+  const declared = open.flatMap(({ entry }) => readsOf(entry.check)).filter(({ family }) => !family);
+  const resources = uniqueById([...declared, ...listed, ...customKindsOf(open, tables)]);
   const documents = uniqueById([
     ...open.flatMap(({ entry }) => documentsOf(entry.check)),
     ...forUnless.filter(isDocument),
@@ -72,6 +74,20 @@ export function nextLook(
     documents,
     unsettled: unsettled.length,
   };
+}
+
+/** Of a family, only the kinds with a young problem or an undecided object are read again. */
+function customKindsOf(open: readonly ExaminedCheck[], tables: readonly Table[]): readonly AnyResource[] {
+  const kinds = new Set(
+    open
+      .filter(({ entry }) => readsOf(entry.check).some(({ family }) => family))
+      .flatMap(({ examination: { reported, undecided } }) => [
+        ...reported.filter(({ state }) => state === 'unsettled').map(({ on }) => on),
+        ...[...undecided.values()].flat(),
+      ])
+      .map(({ kind }) => kind),
+  );
+  return tables.map(({ resource }) => resource).filter(resource => resource.custom && kinds.has(kindOf(resource)));
 }
 
 /** How long to wait if the next verdict can change in `untilDecision` milliseconds. */
@@ -141,7 +157,10 @@ const uniqueById = <T extends { readonly id: string }>(items: readonly T[]): rea
 export function readsAnyOf(
   check: AnyCheck,
   { resources, documents }: Pick<NextLook, 'resources' | 'documents'>,
+  reader: Pick<EvidenceReader, 'withMembers'>,
 ): boolean {
   const readAgain = new Set([...resources, ...documents].map(({ id }) => id));
-  return [...readsOf(check), ...documentsOf(check), ...enrichesOf(check)].some(({ id }) => readAgain.has(id));
+  return reader
+    .withMembers([...readsOf(check), ...documentsOf(check), ...enrichesOf(check)])
+    .some(({ id }) => readAgain.has(id));
 }

@@ -20,6 +20,7 @@ type RelatedFinder = (reader: unknown) => Iterable<Ref>;
 interface PendingReport {
   readonly finding: ObjectFinding;
   readonly findRelated: RelatedFinder | undefined;
+  readonly findSupplied: RelatedFinder | undefined;
   readonly unless: ((reader: unknown) => string | undefined) | undefined;
 }
 

@@ -54,5 +54,5 @@ export const unseenSubjects = (entry: Registered, evidence: Evidence): readonly 
   subjectTables(entry, evidence).flatMap(({ gap }) => gap ?? []);
 
 /** The lists of objects that the check examines. */
-const subjectTables = ({ check }: Registered, { tables }: Evidence): Evidence['tables'] =>
-  tables.filter(({ resource }) => subjectsOf(check).some(({ id }) => id === resource.id));
+const subjectTables = ({ check }: Registered, { reader }: Evidence): Evidence['tables'] =>
+  subjectsOf(check).flatMap(subject => reader.tablesOf(subject));

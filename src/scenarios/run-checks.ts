@@ -92,7 +92,13 @@ export async function runChecksOn(
   { registered, pending, grace, signal, isRecorded, connection }: RunChecksOptions & Pick<RunOptions, 'connection'>,
 ): Promise<ClusterRun> {
   const skip = registered.map(({ id }) => id).filter(id => ofMachine.includes(id) && !(id in scenario.fails));
-  const planned = plan(registered, { checks: [], skip, profile: 'all', allowed: new Set(allowed) });
+  const planned = plan(registered, {
+    checks: [],
+    skip,
+    profile: 'all',
+    allowed: new Set(allowed),
+    sheets: scenario.settings?.customResources,
+  });
   const evidence = new Evidence(source, planned, undefined);
   const results: CheckResult[] = [];
   let causes: readonly Cause[] = [];

@@ -145,7 +145,7 @@ function stepsOf(
   const { name, scenario } = found;
   const healthy = found.healthy && withNodes(found.healthy, cluster.name);
   const fault = found.fault && withNodes(found.fault, cluster.name);
-  const hasManifest = healthy !== undefined || fault !== undefined;
+  const hasNamespace = [healthy, fault, scenario.images].some(part => part !== undefined);
   const tools = toolsFor(name, cluster, options);
   // A cluster that is used later is repaired even after a signal.
   const repairTools = options.isKept
@@ -155,7 +155,8 @@ function stepsOf(
     async healthy() {
       // Earlier scenarios must be deleted first. If this scenario stopped a Node, their Pods on this Node would remain.
       if (!options.others) await tools.eventually('the deletion of earlier namespaces', () => nothingTerminates(tools));
-      if (hasManifest) await tools.eventually('its namespace', () => makeNamespace(tools));
+      if (scenario.images) await options.kind.loadImages(cluster.name, scenario.images, { signal: options.signal });
+      if (hasNamespace) await tools.eventually('its namespace', () => makeNamespace(tools));
       if (healthy !== undefined) await apply(tools, healthy);
       for (const workload of workloadsOf(healthy ?? ''))
         await tools.kubectl(['rollout', 'status', workload, '--timeout=180s']);
@@ -182,7 +183,7 @@ function stepsOf(
       if (healthy !== undefined) await apply(repairTools, healthy);
     },
     async deleteNamespace() {
-      if (hasManifest) await repairTools.kubectl(['delete', 'namespace', name, '--ignore-not-found', '--wait=false']);
+      if (hasNamespace) await repairTools.kubectl(['delete', 'namespace', name, '--ignore-not-found', '--wait=false']);
     },
   };
 }

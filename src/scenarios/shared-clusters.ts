@@ -9,6 +9,7 @@ import type { ClusterRun } from './run-checks.ts';
  */
 export const staysInNamespace = ({ name, scenario }: FoundScenario): boolean =>
   !scenario.allow &&
+  !scenario.images &&
   !scenario.options &&
   !scenario.settings &&
   Object.values(scenario.fails).every(findings => findings.every(({ on }) => on.includes(` ${name}/`)));

@@ -75,7 +75,7 @@ export interface At {
   /** The object that has the problem. The object may not exist. Undefined: the subject. */
   readonly on?: Ref;
   /** Separates findings that have the same message and the same object: a container, a port, a file. */
-  readonly key?: string;
+  readonly key?: string | undefined;
   /**
    * When the problem began (RFC 3339). The grace counts from this time. Undefined if the API does not say. If a report
    * has no field `since`, the `since` of the check counts.
@@ -83,7 +83,7 @@ export interface At {
   readonly since?: string | undefined;
   /**
    * True if `since` is only the latest sign of the problem, such as the last of many crashes. The problem may have
-   * begun long before `since`, and may have caused older findings.
+   * begun long before `since`, and may have caused older findings. Such a problem also settles once a run has seen it for its whole grace.
    */
   readonly recurs?: boolean;
   /**
@@ -92,6 +92,10 @@ export interface At {
   readonly grace?: Duration | number;
   /** Other objects that are involved. A finding on one of these objects may be the cause. */
   readonly related?: readonly Ref[];
+  /** Reports the finding on the object itself, even if the object has a controller. */
+  readonly standsAlone?: boolean;
+  /** The version of kubefault that began to report such objects, if that is later than `addedIn` of the check. */
+  readonly addedIn?: string | undefined;
   /** Ids from `causedBy` that cannot explain this finding, because the evidence shows another kind of problem. */
   readonly notCausedBy?: readonly string[];
   /** Replaces the repair of the message, if that repair does not suit this object. Has the same placeholders. */
@@ -118,6 +122,11 @@ export interface Circumstances<M extends Messages, Everything> extends Omit<At, 
    * yielded before the gap are kept.
    */
   readonly related?: readonly Ref[] | ((reader: Everything) => Iterable<Ref>);
+  /**
+   * Returns the objects that are missing, outdated or waiting because of this problem, such as the Secret of a Certificate.
+   * The search for causes treats the finding as if it were on these objects too. The function reads like `related`.
+   */
+  readonly supplies?: (reader: Everything) => Iterable<Ref>;
   /**
    * Returns another report that replaces this report, if further evidence makes the case milder, worse or clearer.
    * Undefined keeps this report. If the further evidence has a gap, this report stands, and the gap counts for the
@@ -253,6 +262,8 @@ export interface Check<
    * related. A list names alternatives.
    */
   readonly causedBy?: Readonly<Record<string, Relation | readonly Relation[]>>;
+  /** Ids of checks whose findings this check can explain. Each entry works like an entry in `causedBy` of that check. */
+  readonly explains?: Readonly<Record<string, Relation | readonly Relation[]>>;
   /** Examines one subject and reports its problems. A healthy subject needs no report. Must be synchronous and pure. */
   examine(subject: X extends readonly [] ? Of<S> : Of<S> | undefined, context: Context<S | R, D, M, O, E>): void;
   /**

@@ -1,3 +1,4 @@
+import { customGroupOf } from '../resources/api-groups.ts';
 import type { Ref } from '../resources/resource.ts';
 import { toRef } from '../resources/to-ref.ts';
 import type { Metadata } from '../resources/wire.ts';
@@ -100,9 +101,8 @@ function partsOf(value: string | number | Input | Argument): Argument['parts'] {
 /** Names an object for kubectl. Several operators have a kind of the same name, so a custom kind has its API group. */
 function naming(named: Ref | NamedObject): Command {
   const object = 'metadata' in named ? toRef(named) : named;
-  const [, group = ''] = /^(.*\..*)\//.exec(('apiVersion' in named && named.apiVersion) || '') ?? [];
-  const isBuiltin = group === '' || /(?<!gateway\.networking)\.k8s\.io$/.test(group);
-  const name = `${object.kind.toLowerCase()}${isBuiltin ? '' : `.${group}`}/${object.name}`;
+  const group = 'metadata' in named ? customGroupOf(named.apiVersion) : named.group;
+  const name = `${object.kind.toLowerCase()}${group === undefined ? '' : `.${group}`}/${object.name}`;
   const namespace = object.namespace === undefined ? [] : ['-n', { parts: [object.namespace] }];
   return { words: [{ parts: [name] }, ...namespace], object };
 }

@@ -1,5 +1,6 @@
 import type { Capability } from '../resources/capability.ts';
 import type { AnyCheck } from './check.ts';
+import type { Sheet } from './custom-resources/sheet.ts';
 
 /** A known failure mode that has no check of its own. */
 export interface Pending {
@@ -37,6 +38,8 @@ export interface Plugin {
   /** The checks by id: `<layer>/<name>`. */
   readonly checks: Readonly<Record<string, AnyCheck>>;
   readonly pending?: Readonly<Record<string, Pending>>;
+  /** Sheets for custom kinds, as in the configuration. */
+  readonly customResources?: readonly Sheet[];
 }
 
 /** Declares a plugin. A package exports the plugin as default: `export default definePlugin({ name: 'acme', ... })`. */

@@ -1,3 +1,4 @@
+import { withGroup } from '../resources/api-groups.ts';
 import { controllerOf } from '../resources/controller-of.ts';
 import type { Pod } from '../resources/pod.ts';
 import type { Ref } from '../resources/resource.ts';
@@ -42,7 +43,9 @@ const templateKinds = [...rollingKinds, 'ReplicaSet', 'ReplicationController', '
 /** The object that has the template of a Pod, such as its Deployment. Otherwise the object itself. */
 export function workloadOf(object: Parameters<typeof controllerOf>[0]): Ref {
   const controller = controllerOf(object);
-  return templateKinds.includes(controller.kind) ? controller : toRef(object);
+  // OpenKruise and Volcano have kinds with these names, too.
+  const isBuiltin = templateKinds.includes(controller.kind) && withGroup(controller, object).group === undefined;
+  return isBuiltin ? controller : toRef(object);
 }
 
 /** The API server sets these labels, and refuses a new Job that has them. */

@@ -1,4 +1,5 @@
 import type { Labels } from '../resources/resource.ts';
+import type { Sheet } from './custom-resources/sheet.ts';
 
 /**
  * Facts about the cluster that many checks need and that no object contains. Users set these facts under `cluster:` in
@@ -15,6 +16,8 @@ export interface Settings {
   readonly schedulers: readonly string[];
   /** Namespaces that belong to the cluster, not to its users. */
   readonly systemNamespaces: readonly string[];
+  /** The sheets of the configuration and of plugins. */
+  readonly customResources?: readonly Sheet[] | undefined;
 }
 
 /** The settings of a cluster that kubeadm installed. */

@@ -4,7 +4,7 @@ import { type DocumentAnswer, type DocumentRequest, notRecorded } from '../evide
 import type { Source } from '../evidence/source.ts';
 import type { AnyObject, Collected } from '../evidence/table.ts';
 import { type AnyResource, Cluster } from '../resources/index.ts';
-import { isOf, type RawObject } from './raw-object.ts';
+import { customKindsIn, isOf, type RawObject } from './raw-object.ts';
 
 /** The present time in every fixture. */
 export const fixtureNow = '2026-01-01T12:00:00Z';
@@ -18,6 +18,7 @@ export const fixture = (objects: readonly RawObject[]): Source => ({
   target: 'a fixture',
   cluster: 'fixture',
   notes: [],
+  customKinds: () => Promise.resolve(customKindsIn(objects)),
   collect: (resource, { keeps }) => Promise.resolve(collectFixture(objects, resource, keeps)),
   read: request => Promise.resolve(readFixture(objects, request)),
   close: () => Promise.resolve(),

@@ -48,13 +48,15 @@ export interface ExpectedFinding {
  *   `healthy.yaml` is applied again.
  *
  * Manifests need no namespace. `<worker>` in a manifest stands for the full name of the Node `worker`. The Nodes
- * have the image `busybox:1.35.0`. Load other images with `--load`.
+ * have the image `busybox:1.35.0`. Name other images under `images`, or load them with `--load`.
  */
 export interface Scenario {
   /** The fault as a sentence, without a full stop. */
   readonly title: string;
   /** The name of a definition in clusters/kind/. Default: three-nodes. */
   readonly cluster?: ScenarioCluster;
+  /** Images of this machine that the Nodes need. A scenario with images always has a namespace. */
+  readonly images?: readonly string[];
   /**
    * The exact findings that the fault must cause, by id of the check. The first finding must explain all others, except
    * findings with `apart`.

@@ -20,7 +20,10 @@ export function fixtureOf(
 ): readonly RawObject[] | undefined {
   const idsOfResources = new Set(readsOf(check).map(({ id }) => id));
   const idsOfDocuments = new Set(documentsOf(check).map(({ id }) => id));
-  const tablesOfCheck = tables.filter(({ resource }) => idsOfResources.has(resource.id));
+  const hasFamily = readsOf(check).some(({ family }) => family);
+  const tablesOfCheck = tables.filter(
+    ({ resource }) => idsOfResources.has(resource.id) || (hasFamily && resource.custom),
+  );
   const objects = tablesOfCheck
     .flatMap(table => table.objects)
     .map(object => JSON.parse(toRecordedJson(object, keeps)) as RawObject);

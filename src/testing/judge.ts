@@ -2,9 +2,10 @@ import { isDocument } from '../documents/document.ts';
 import { type DocumentAnswer, type DocumentRequest, DocumentTable } from '../evidence/document-table.ts';
 import { EvidenceReader } from '../evidence/evidence-reader.ts';
 import { type Collected, Table } from '../evidence/table.ts';
-import { type AnyResource, kindOf } from '../resources/index.ts';
+import { type AnyResource, CustomResourceDefinition, kindOf } from '../resources/index.ts';
 import { Malformed } from '../resources/malformed.ts';
 import type { CheckResult } from '../results/result.ts';
+import { installedResources, membersOf } from '../runner/custom-kinds.ts';
 import type { Examination } from '../runner/examination.ts';
 import { rounds } from '../runner/examine.ts';
 import { examineCheck } from '../runner/examiner.ts';
@@ -14,7 +15,7 @@ import { resultOf } from '../runner/report.ts';
 import type { AnyCheck } from '../sdk/check.ts';
 import { defaultSettings, type Settings } from '../sdk/settings.ts';
 import { collectFixture, fixtureNow, readFixture } from '../sources/fixture.ts';
-import type { RawObject } from '../sources/raw-object.ts';
+import { customKindsIn, type RawObject } from '../sources/raw-object.ts';
 import type { Contract } from './define-contract.ts';
 
 /** The time limit of a check, milliseconds. Fixtures are small, so a check that takes longer hangs. */
@@ -66,8 +67,19 @@ export function examine(
 ): Examination {
   const keeps = new Set<string>(check.keeps);
   const decorating = enrichesOf(check).filter((evidence): evidence is AnyResource => !isDocument(evidence));
-  const resources = new Map([...readsOf(check), ...decorating].map(resource => [resource.id, resource]));
-  const tables = [...resources.values()].map(resource => new Table(change(collectOrGap(objects, resource, keeps))));
+  const declared = [...new Map([...readsOf(check), ...decorating].map(resource => [resource.id, resource])).values()];
+  const [families = [], resources = []] = [true, false].map(wanted =>
+    declared.filter(({ family }) => Boolean(family) === wanted),
+  );
+  const plan = { families, resources, sheets: settings.customResources ?? [] };
+  const definitions = collectOrGap(objects, CustomResourceDefinition, keeps);
+  const installed = families.length > 0 ? installedResources(definitions, customKindsIn(objects), plan) : [];
+  const tables = [...new Set([...resources, ...installed])].map(
+    resource => new Table(change(collectOrGap(objects, resource, keeps))),
+  );
+  const members = [...membersOf(installed, definitions, plan)].map(
+    ([id, { others, resources: some }]) => [id, { others: new Table(change({ ...others })), resources: some }] as const,
+  );
   const documents = new DocumentTable();
   const examineOptions = {
     settings: { ...defaultSettings, ...settings },
@@ -75,7 +87,7 @@ export function examine(
     timeout: limit,
     id: 'contract',
   };
-  const reader = new EvidenceReader(tables, documents);
+  const reader = new EvidenceReader(tables, documents, new Map(members));
   let examination: Examination | undefined;
   // If the check asks for documents, the check goes on with these documents, as in a real run.
   for (let round = 0; ; round++) {

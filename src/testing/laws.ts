@@ -4,6 +4,7 @@ import { type AnyResource, kindOf } from '../resources/resource.ts';
 import { formatRef } from '../resources/to-ref.ts';
 import { gapReasons } from '../results/gap.ts';
 import type { CheckResult, Verdict } from '../results/result.ts';
+import { isCustomId } from '../runner/custom-kinds.ts';
 import { documentsOf, readsOf, subjectsOf } from '../runner/plan.ts';
 import { runInSandbox } from '../runner/sandbox.ts';
 import type { AnyCheck } from '../sdk/check.ts';
@@ -220,8 +221,10 @@ function assertFixtureWithOnlySubjects({ check, fixtures }: TestedCheck): void {
   const subjects = new Set(subjectsOf(check).map(({ id }) => id));
   // Objects of kind Cluster have no apiVersion.
   const idOf = ({ kind, apiVersion }: RawObject): string => [apiVersion, kind].filter(Boolean).join('/');
+  const hasFamily = subjectsOf(check).some(({ family }) => family);
+  const isSubject = (id: string): boolean => subjects.has(id) || (hasFamily && isCustomId(id));
   ok(
-    [...fixtures.values()].some(objects => objects.every(object => subjects.has(idOf(object)))),
+    [...fixtures.values()].some(objects => objects.map(idOf).every(isSubject)),
     `no fixture contains only ${[...subjects].join(', ')}`,
   );
 }

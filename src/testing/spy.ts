@@ -1,4 +1,5 @@
 import type { AnyObject } from '../evidence/table.ts';
+import { isDropped } from '../resources/field-path.ts';
 
 /** The keys that lead to a value. A number is an index of a list. */
 export type Path = readonly (string | number)[];
@@ -16,6 +17,10 @@ export function spy(object: AnyObject, onRead: (path: Path) => void): AnyObject 
     for (const key of Object.keys(value)) {
       const descriptor = Object.getOwnPropertyDescriptor(value, key);
       if (!descriptor) continue;
+      if (isDropped(value, key)) {
+        Object.defineProperty(target, key, descriptor);
+        continue;
+      }
       const pathOfField = [...path, Array.isArray(value) ? Number(key) : key];
       // Masked fields have a getter that throws. The copy calls this getter only when the field is read.
       const field = descriptor.get ? undefined : copy(descriptor.value, pathOfField);

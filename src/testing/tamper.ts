@@ -1,7 +1,7 @@
 import { decode } from '../decoding/decode.ts';
-import { segments } from '../decoding/hiding.ts';
 import { type DocumentAnswer, type DocumentRequest, documentGap, nameOf } from '../evidence/document-table.ts';
 import type { AnyObject, Collected } from '../evidence/table.ts';
+import { segments } from '../resources/field-path.ts';
 import { formatRef, toRef } from '../resources/to-ref.ts';
 import type { gapReasons } from '../results/gap.ts';
 import type { AnyCheck } from '../sdk/check.ts';

@@ -71,7 +71,8 @@ function resolve(file: PlacedFile, entry: WaiverEntry, index: number, checks: Ch
     throw refused('of', 'selects a gap, and "on" selects an undecided object: write two waivers');
   const reads = [...new Set(matchingChecks.flatMap(evidenceOf))].toSorted();
   const waiver = { ...entry, checks: ids, place: file.place(['waivers', index], 'value') };
-  if (of === undefined || reads.includes(of)) return waiver;
+  const isOfFamily = reads.some(id => id.startsWith('*/')) && /^[^/]+\.[^/]+\/\w+\/[A-Z]\w*$/.test(of ?? '');
+  if (of === undefined || reads.includes(of) || isOfFamily) return waiver;
   if (!ids.some(id => formerReads[id]?.includes(of))) throw refused('of', `must be one of ${reads.join(', ')}`, reads);
   return { ...waiver, note: `${check} no longer needs ${of}, so this waiver covers nothing and can be removed` };
 }

@@ -46,11 +46,13 @@ export class RunWaiver {
     return { reason, owner, until };
   }
 
-  coversFinding({ on, message, key }: Finding): boolean {
+  coversFinding({ on, instances, message, key }: Finding): boolean {
     const { waiver, pattern } = this;
     return (
       waiver.verdict === undefined &&
-      (!pattern || pattern.matches(on)) &&
+      (!pattern ||
+        pattern.matches(on) ||
+        (on.kind === 'Rollout' && instances.map(replicaSetOf).every(pattern.matches))) &&
       (waiver.message === undefined || waiver.message === message) &&
       (waiver.key === undefined || waiver.key === key)
     );
@@ -70,3 +72,7 @@ export class RunWaiver {
     return !pattern || (object !== undefined && pattern.matches(object));
   }
 }
+
+/** Released versions named the ReplicaSet instead of the Rollout. The name of a Pod begins with that of its ReplicaSet. */
+const replicaSetOf = (pod: Ref): Ref =>
+  pod.kind === 'Pod' ? { ...pod, kind: 'ReplicaSet', name: pod.name.replace(/-[^-]*$/, '') } : pod;

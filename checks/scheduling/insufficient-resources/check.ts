@@ -1,7 +1,9 @@
-import { Deployment, Node, Pod } from 'kubefault/resources';
+import { DaemonSet, Deployment, Node, Pod } from 'kubefault/resources';
 import {
   candidates,
   defineCheck,
+  devicePluginFails,
+  devicePluginsFor,
   formatShortages,
   ifSeen,
   makeRoomForRollout,
@@ -24,7 +26,7 @@ export default defineCheck({
   reference: 'https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/#troubleshooting',
   subject: Pod,
   reads: [Node],
-  enriches: [Deployment, ...ofLastSuccess],
+  enriches: [DaemonSet, Deployment, ...ofLastSuccess],
   grace: '2m',
   messages: {
     full: {
@@ -44,6 +46,7 @@ export default defineCheck({
     'maintenance/node-left-cordoned': 'related',
     'capacity/node-pod-slots-exhausted': 'related',
     'scheduling/pod-preempted': 'same-pod',
+    ...devicePluginFails,
   },
 
   examine(pod, { derive, report, skip }) {
@@ -62,17 +65,24 @@ export default defineCheck({
     if (isKnown && largest && largest.tooSmall.length > 0) {
       const shortages = formatShortages(largest.tooSmall, 'allocatable');
       const data = { shortages, largest: largest.node.metadata.name, ...largestRequest(pod, largest.tooSmall) };
-      return report('neverFits', data, { since, repair: reader => lowerRequest(pod, largest.tooSmall, reader) });
+      return report('neverFits', data, {
+        since,
+        related: reader => devicePluginsFor(largest.tooSmall, reader),
+        repair: reader => lowerRequest(pod, largest.tooSmall, reader),
+      });
     }
     if (isKnown && waitsForSpareRoom(pod)) return skip('has a negative priority, and waits for spare room');
     // These Nodes have enough resources, but have an untolerated taint or have reached their Pod limit.
     const hasRoom = ({ lacks }: (typeof all)[number]): boolean => lacks.every(({ resource }) => resource === 'pods');
-    const related = all.filter(hasRoom).map(({ node }) => toRef(node));
+    const withRoom = all.filter(hasRoom).map(({ node }) => toRef(node));
     const [nodes, shortages] = [plural(open.length, 'Node'), formatShortages(closest.lacks, 'free')];
     const data = { nodes, closest: closest.node.metadata.name, shortages, ...largestRequest(pod, closest.lacks) };
     report('full', data, {
       since,
-      related,
+      *related(reader) {
+        yield* withRoom;
+        yield* devicePluginsFor(closest.lacks, reader);
+      },
       repair: reader => ifSeen(() => makeRoomForRollout(pod, reader)) ?? lowerRequest(pod, closest.lacks, reader),
     });
   },

@@ -1,20 +1,33 @@
-import { command, defineCheck, describe, earliest, lastWritten, type Repair } from 'kubefault/sdk';
-import { type AddOnObject, addOns, partsOf, problemsOf } from './facts.ts';
+import {
+  AddOnResource,
+  aboutCustomObject,
+  command,
+  defineCheck,
+  groupAndKindOf,
+  ofCustomObjects,
+  pastRun,
+  type Repair,
+  sheetHealthOf,
+  sheetOf,
+} from 'kubefault/sdk';
 
 const showControllers = (): Repair => ({ look: command`kubectl get deployments,statefulsets -A` });
 
 export default defineCheck({
-  version: 1,
-  title: 'Every object of Argo CD, Flux, cert-manager and the Gateway API is ready',
+  version: 2,
+  title: 'Every custom object whose kind has a sheet is ready',
   severity: 'medium',
   profile: 'workloads',
   addedIn: '0.1.1',
   reference: 'https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/custom-resources/',
-  subject: addOns,
+  subject: AddOnResource,
   ignores: ['being-deleted'],
-  grace: '10m',
+  ...ofCustomObjects,
+  grace: '2m',
   messages: {
-    notReady: 'is not ready: {problem}',
+    notReady: { text: 'is not ready: {problem}', severity: 'high' },
+    degraded: 'has a problem: {problem}',
+    progressing: { text: 'is not ready yet: {problem}', severity: 'low' },
     ignored: {
       text: 'has no status, because no controller has reconciled it',
       repair: 'Start or repair the controller for {kind} objects.',
@@ -24,40 +37,42 @@ export default defineCheck({
       severity: 'low',
       repair: 'Correct the error in the log of the controller for {kind} objects.',
     },
+    notApplied: {
+      text: 'has a change that is not live: its generation is {generation}, and its observedGeneration is {observed}',
+      severity: 'high',
+      repair: 'Start the controller for {kind} objects, or correct the error in its log.',
+    },
   },
   repair: 'Correct the problem that the conditions and the events of the object name.',
-  causedBy: {
-    'workload/replicas-unavailable': 'related',
-    'workload/daemonset-unavailable': 'related',
-    'workload/job-failed': 'related',
-    'rollout/progress-deadline-exceeded': 'related',
-    'service/no-ready-endpoints': 'related',
-  },
 
-  examine(object: AddOnObject, { cannotTell, report, skip }) {
-    const { kind, metadata, spec, status } = object;
-    if (spec?.suspend) return skip('is suspended');
-    if (!status?.conditions?.length && !status?.health && !status?.operationState)
-      return report('ignored', { kind }, { since: metadata.creationTimestamp, repair: showControllers });
-    if (kind === 'Application' && !status?.health?.status) return cannotTell('reports no health status');
-    const problems = problemsOf(object);
-    if (problems.length > 0)
-      return report(
-        'notReady',
-        { problem: problems.map(({ text }) => text).join('; ') },
-        {
-          since: earliest(problems.flatMap(problem => problem.since ?? [])),
-          related: partsOf(object),
-          repair: () => ({ look: describe(object) }),
-        },
-      );
-    const { generation = 0 } = metadata;
-    const observed = status?.observedGeneration ?? generation;
-    if (observed < generation)
-      report(
-        'behind',
-        { kind, generation, observed },
-        { since: lastWritten(metadata, 'spec'), repair: showControllers },
-      );
+  examine(object, { list, older, report, settings, skip }) {
+    const { kind, metadata } = object;
+    const sheet = sheetOf(groupAndKindOf(object), settings.customResources);
+    const health = sheet && sheetHealthOf(object, sheet, older);
+    if (!health || health.state === 'not-understood') return skip('has a status that its sheet does not describe');
+    if (health.state === 'normal') return skip(`is in a state that is meant: ${health.rule}`);
+    if (health.state === 'healthy' || health.state === 'not-failing') return;
+    const { addedIn = '0.2.0' } = sheet;
+    const about = { ...aboutCustomObject(object, settings), addedIn };
+    // Waivers and baselines hold the ids of the findings that version 1 gave.
+    const asBefore = addedIn === '0.2.0' ? about : { ...about, key: undefined, standsAlone: false };
+    const waits = { related: [], repair: showControllers, grace: '10m' } as const;
+    if (health.state === 'no-status')
+      return report('ignored', { kind }, { ...asBefore, ...waits, since: metadata.creationTimestamp });
+    if (health.state === 'behind') {
+      const data = { kind, generation: metadata.generation ?? 0, observed: health.observed };
+      const at = { ...waits, since: health.since };
+      return sheet.deploys
+        ? report('notApplied', data, { ...about, ...at, addedIn: '0.2.0' })
+        : report('behind', data, { ...asBefore, ...at });
+    }
+    const { state, text: problem, since, deadline } = health;
+    const past = pastRun(object, since, { list, older });
+    if (past) return skip(past);
+    // Controllers write the time anew with each attempt. An object without any time has no grace to wait for.
+    const grace = deadline ?? (since === undefined ? 0 : undefined);
+    const at = { since, recurs: true, ...(grace !== undefined && { grace }) };
+    if (state === 'down') report('notReady', { problem }, { ...asBefore, ...at });
+    else report(state, { problem }, { ...about, ...at, addedIn: '0.2.0' });
   },
 });

@@ -2,7 +2,7 @@ import { defineContract } from 'kubefault/testing';
 import check from './check.ts';
 
 export default defineContract(check, {
-  pass: ['pass-certificate-renewing', 'pass-application'],
+  pass: ['pass-certificate-renewing', 'pass-application', 'pass-backup-after-a-failure'],
   fail: {
     'fail-certificate': [
       {
@@ -12,41 +12,67 @@ export default defineContract(check, {
         text: 'is not ready: Ready is False: DoesNotExist: Issuing certificate as Secret does not exist',
       },
     ],
-    'fail-certificate-ignored': [
+    'fail-certificate-expired': [
       {
         on: 'Certificate shop/cart',
-        message: 'ignored',
-        look: 'kubectl get deployments,statefulsets -A',
-        text: 'has no status, because no controller has reconciled it',
+        message: 'notReady',
+        text: 'is not ready: status.notAfter is 2026-01-01T11:50:00Z, which has passed',
       },
     ],
-    'fail-kustomization': [{ on: 'Kustomization shop/cart', message: 'notReady' }],
-    'fail-helm-release-not-observed': [
-      { on: 'HelmRelease shop/cart', message: 'behind', text: 'is at generation 2, but its observedGeneration is 1' },
+    'fail-renewal': [
+      {
+        on: 'Certificate shop/cart',
+        message: 'degraded',
+        text: 'has a problem: Issuing is False: Failed: order is invalid; status.notAfter is 2026-01-03T12:00:00Z',
+      },
     ],
+    'fail-certificate-ignored': [
+      { on: 'Certificate shop/cart', message: 'ignored', look: 'kubectl get deployments,statefulsets -A' },
+    ],
+    'fail-issuer-not-observed': [
+      { on: 'Issuer shop/cart', message: 'behind', text: 'is at generation 2, but its observedGeneration is 1' },
+    ],
+    'fail-kustomization': [{ on: 'Kustomization shop/cart', message: 'notReady' }],
+    'fail-helm-release-of-old-version': [{ on: 'HelmRelease shop/cart', message: 'notReady' }],
+    'fail-helm-release-not-observed': [{ on: 'HelmRelease shop/cart', message: 'notApplied' }],
     'fail-gateway-without-controller': [
       {
         on: 'Gateway shop/cart',
         message: 'notReady',
-        text: 'is not ready: Accepted is Unknown: Pending: Waiting for controller; Programmed is Unknown: Pending: Waiting for controller',
+        text: 'is not ready: Accepted is Unknown: Pending: Waiting for controller',
       },
     ],
     'fail-application-degraded': [
-      { on: 'Application shop/cart', message: 'notReady', text: 'is not ready: its health is Degraded' },
+      { on: 'Application shop/cart', message: 'notReady', text: 'is not ready: status.health.status is Degraded' },
     ],
     'fail-application-not-applied': [{ on: 'Application shop/cart', message: 'notReady' }],
     'fail-application-sync-error': [{ on: 'Application shop/cart', message: 'notReady' }],
+    'fail-newest-backup': [{ on: 'Backup shop/nightly-2', message: 'degraded' }],
+    'fail-own-kind': [
+      {
+        on: 'Queue shop/cart',
+        message: 'notReady',
+        text: 'is not ready: status.mode is readOnly: disk is full',
+        advice: 'Add a disk.',
+      },
+    ],
   },
-  notApplicable: ['na-suspended', 'na-not-installed', 'na-being-deleted'],
+  notApplicable: ['na-suspended', 'na-not-installed', 'na-being-deleted', 'na-application-without-health'],
   inconclusive: [
     'inconclusive-created-just-now',
     'inconclusive-gateway-created-just-now',
-    'inconclusive-application-without-health',
+    'inconclusive-certificate-being-issued',
   ],
+  settings: {
+    'fail-own-kind': {
+      customResources: [
+        { group: 'shop.example.com', kind: 'Queue', down: ['status.mode=readOnly'], repair: 'Add a disk.' },
+      ],
+    },
+  },
   healthyWithout: {
-    '* **.conditions[].type': 'a condition of an unknown type can be False in an object that works',
-    'Application status.(operationState.phase)': 'an Application that was never synced has no last sync',
+    '* status.**':
+      'a status that no rule describes is skipped, and workload/custom-resource-reports-failure examines it',
     '* metadata.generation': 'the API server gives every custom resource a generation',
-    '* status.observedGeneration': 'many controllers do not write observedGeneration',
   },
 });

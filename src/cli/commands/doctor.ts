@@ -6,6 +6,7 @@ import { defaults } from '../../config/config.ts';
 import { failure } from '../../errors.ts';
 import { printedJson } from '../../reporters/untrusted.ts';
 import type { Threshold } from '../../results/severity.ts';
+import { installedResources } from '../../runner/custom-kinds.ts';
 import { plan } from '../../runner/plan.ts';
 import { plural } from '../../text/plural.ts';
 import { type Diagnosis, diagnosis } from '../diagnosis.ts';
@@ -73,7 +74,9 @@ async function diagnose(checks: readonly string[], flags: Flags): Promise<Diagno
   const review = await openAccessReview(liveOptions(flags, config, 'doctor', new AbortController().signal));
   try {
     const installed = await Promise.all(planned.resources.map(resource => review.mayBeInstalled(resource)));
-    const resources = planned.resources.filter((_, i) => installed[i]);
+    const custom =
+      planned.families.length > 0 ? installedResources({ objects: [] }, await review.customKinds(), planned) : [];
+    const resources = [...new Set([...planned.resources.filter((_, i) => installed[i]), ...custom])];
     const [identity, answers] = await Promise.all([
       review.whoAmI(),
       Promise.all(
@@ -84,7 +87,7 @@ async function diagnose(checks: readonly string[], flags: Flags): Promise<Diagno
       ),
     ]);
     const found = diagnosis(
-      planned,
+      { ...planned, resources },
       { review, identity, answers },
       {
         failOn: flags.failOn ?? config.failOn ?? defaults.failOn,

@@ -77,7 +77,7 @@ async function explainOn(entry: Registered, on: string, { config, registered }: 
     id: entry.id,
   };
   try {
-    await evidence.list();
+    await evidence.listPlanned();
     const { signal } = interruption;
     // `trace` needs complete evidence. This first examination fetches the documents that the check asks for.
     for await (const _ of examine([entry], {

@@ -90,12 +90,12 @@ async function printScript(checks: readonly string[], flags: ScriptFlags): Promi
   const selection = selectionOf(checks, { profile: 'all', ...flags }, config);
   const planned = plan(registered, selection, readForRun(config));
   const requests = requestsOf(planned, selection.namespaces);
-  const hasLogs = planned.allowed.has('logs');
-  process.stdout.write(
-    flags.shell === 'sh'
-      ? shScript(requests, hasLogs, selection.namespaces ?? [])
-      : powershellScript(requests, hasLogs),
-  );
+  const parts = {
+    hasLogs: planned.allowed.has('logs'),
+    hasCustomKinds: planned.families.length > 0,
+    namespaces: selection.namespaces ?? [],
+  };
+  process.stdout.write(flags.shell === 'sh' ? shScript(requests, parts) : powershellScript(requests, parts));
 }
 
 /** Runs all selected checks, and records the evidence. Returns the exit code. */

@@ -1,5 +1,5 @@
 import { journalMarks, journalName } from '../../sources/recording/script-recording-format.ts';
-import { maxLogs, type Request } from './requests.ts';
+import { knownGroups, maxLogs, type Request, type ScriptParts } from './requests.ts';
 
 const quoted = (text: string): string => `'${text.replaceAll("'", "''")}'`;
 
@@ -20,7 +20,7 @@ const withEscapedTab = (text: string): string => text.replaceAll('\t', '`t');
 /** The script for Windows PowerShell 5 and PowerShell 7. */
 export const powershellScript = (
   requests: readonly Request[],
-  hasLogs: boolean,
+  { hasLogs, hasCustomKinds, namespaces }: ScriptParts,
 ): string => `# Records a Kubernetes cluster with kubectl. Usage: .\\record.ps1 [FOLDER] [-Context CONTEXT]
 # Examine the folder on any machine: kubefault run --snapshot FOLDER
 #
@@ -50,10 +50,33 @@ function Ask([string]$File, [string]$Path) {
 
 [System.IO.File]::WriteAllText($journal, "${withEscapedTab(journalMarks.first)}\`n", $utf8)
 ${requests.map(codeFor).join('\n')}
+${hasCustomKinds ? codeForCustomKinds(namespaces) : ''}
 ${hasLogs ? codeForLogs : ''}
 $ended = (Get-Date).ToUniversalTime().ToString('yyyy-MM-ddTHH:mm:ssZ')
 [System.IO.File]::AppendAllText($journal, "${withEscapedTab(journalMarks.last)}$ended\`n", $utf8)
 Write-Output "Recorded in $Folder. Nothing in the folder is redacted."
+`;
+
+const codeForCustomKinds = (namespaces: readonly string[]): string => `
+# The objects of each custom kind, in its storage version if that is served.
+$columns = 'a:.spec.names.plural,b:.spec.group,c:.spec.scope,d:.spec.versions[*].name,e:.spec.versions[*].served,f:.spec.versions[*].storage'
+$kinds = & kubectl @flags get customresourcedefinitions --no-headers -o "custom-columns=$columns" 2> $null | ForEach-Object {
+  $plural, $group, $scope, $names, $served, $stored = -split $_
+  $usable = 0..($names.Split(',').Count - 1) | Where-Object { $served.Split(',')[$_] -eq 'true' } | Sort-Object { $stored.Split(',')[$_] -ne 'true' }, { $_ }
+  if ($null -ne $usable) { "$plural $group $($names.Split(',')[@($usable)[0]]) $scope" }
+}
+if ($LASTEXITCODE -ne 0) {
+  $kinds = & kubectl @flags api-resources --verbs=list --no-headers 2> $null | ForEach-Object {
+    $words = -split $_
+    if ($words[-3] -match ${quoted(knownGroups)}) { "$($words[0]) $($words[-3].Replace('/', ' ')) $(if ($words[-2] -eq 'true') { 'Namespaced' })" }
+  }
+}
+foreach ($kind in $kinds) {
+  $plural, $group, $version, $scope = -split $kind
+  $list = "lists/$plural.$version.$group"
+  if ((Test-Path (Join-Path $top "$list.json")) -or (Ask "$list.json" "/apis/$group/$version/$plural") -or $scope -ne 'Namespaced') { continue }
+  foreach ($namespace in @(${namespaces.map(quoted).join(', ')})) { [void](Ask "$list/$namespace.json" "/apis/$group/$version/namespaces/$namespace/$plural") }
+}
 `;
 
 const codeForLogs = `

@@ -1,5 +1,6 @@
 import { Cluster, Event, Namespace } from '../../resources/index.ts';
 import type { Plan } from '../../runner/plan.ts';
+import { builtinSheets } from '../../sdk/custom-resources/sheets.ts';
 import { listPath } from '../../sources/live/list-path.ts';
 import { healthFile, listFile, versionFile } from '../../sources/recording/script-recording-format.ts';
 
@@ -35,3 +36,16 @@ export function requestsOf({ resources, allowed }: Plan, namespaces: readonly st
     ...lists,
   ];
 }
+
+/** What a script records beside its requests. */
+export interface ScriptParts {
+  readonly hasLogs: boolean;
+  readonly hasCustomKinds: boolean;
+  readonly namespaces: readonly string[];
+}
+
+/**
+ * Matches the API groups that have a built-in sheet. If the user may not list CustomResourceDefinitions, a script records
+ * only these groups. Other groups can belong to an aggregated API, whose objects can be credentials.
+ */
+export const knownGroups = `^(${[...new Set(builtinSheets.flatMap(({ group, ignore }) => (ignore ? [] : group.replace('*', '.*'))))].join('|')})/`;

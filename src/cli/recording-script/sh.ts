@@ -1,5 +1,5 @@
 import { journalMarks, journalName } from '../../sources/recording/script-recording-format.ts';
-import { maxLogs, type Request } from './requests.ts';
+import { knownGroups, maxLogs, type Request, type ScriptParts } from './requests.ts';
 
 /** Writes a text as one word of a shell. */
 const quoted = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
@@ -18,8 +18,7 @@ const codeFor = (request: Request): string =>
 /** The script for a POSIX shell. */
 export const shScript = (
   requests: readonly Request[],
-  hasLogs: boolean,
-  namespaces: readonly string[],
+  { hasLogs, hasCustomKinds, namespaces }: ScriptParts,
 ): string => `#!/bin/sh
 # Records a Kubernetes cluster with kubectl. Usage: sh record.sh [FOLDER]
 # Examine the folder on any machine: kubefault run --snapshot FOLDER
@@ -49,9 +48,30 @@ ask() {
 
 printf '${journalMarks.first.replace('\t', '\\t')}\\n' > ${journalName}
 ${requests.map(codeFor).join('\n')}
+${hasCustomKinds ? codeForCustomKinds(namespaces) : ''}
 ${hasLogs ? codeForLogs(namespaces) : ''}
 printf '${journalMarks.last.replace('\t', '\\t')}%s\\n' "$(date -u +%Y-%m-%dT%H:%M:%SZ)" >> ${journalName}
 echo "Recorded in $folder. Nothing in the folder is redacted."
+`;
+
+/** A template for kubectl. It prints `plural group version scope` for each served version, and marks the storage version. */
+const definitionsTemplate =
+  '{{range .items}}{{$spec := .spec}}{{range .spec.versions}}{{if .served}}{{$spec.names.plural}} {{$spec.group}} {{.name}} {{$spec.scope}} {{.storage}}{{"\\n"}}{{end}}{{end}}{{end}}';
+
+const codeForCustomKinds = (namespaces: readonly string[]): string => `
+# The objects of each custom kind, in its storage version if that is served.
+{
+  $KUBECTL get customresourcedefinitions -o go-template='${definitionsTemplate}' 2> /dev/null ||
+    $KUBECTL api-resources --verbs=list --no-headers 2> /dev/null |
+    awk -v known='${knownGroups}' '$(NF - 2) ~ known { sub("/", " ", $(NF - 2)); print $1, $(NF - 2), ($0 ~ / true / ? "Namespaced" : "Cluster") }'
+} | sort -s -k 5,5r | awk '!seen[$1 "." $2]++' |
+  while read -r plural group version scope _; do
+    list="lists/$plural.$version.$group"
+    [ -e "$list.json" ] || ask "$list.json" "/apis/$group/$version/$plural" || [ "$scope" = Cluster ] ||
+      for namespace in ${namespaces.map(quoted).join(' ')}; do
+        ask "$list/$namespace.json" "/apis/$group/$version/namespaces/$namespace/$plural"
+      done
+  done
 `;
 
 /** The part of the template for the containers in one field of the status of a Pod. */

@@ -3,9 +3,10 @@ import type { AccessAnswer } from '../../access/preflight.ts';
 import { isPath } from '../../documents/permission.ts';
 import type { Interval } from '../../evidence/interval.ts';
 import type { AnyResource } from '../../resources/resource.ts';
+import type { CustomKind } from '../../sdk/custom-resources/resources.ts';
 import type { ApiClient, ClientOptions } from './api-client.ts';
 import { ApiFailure } from './api-failure.ts';
-import { isNotDiscovered } from './discovery.ts';
+import { discoverCustomKinds, isNotDiscovered } from './discovery.ts';
 import type { KubeconfigOptions } from './kubeconfig.ts';
 import { openClient } from './open-client.ts';
 
@@ -31,6 +32,8 @@ export interface AccessReview {
   mayI(access: Omit<Access, 'of'>): Promise<AccessAnswer>;
   /** False if discovery shows that this custom resource is not installed. */
   mayBeInstalled(resource: AnyResource): Promise<boolean>;
+  /** The custom kinds that are installed. */
+  customKinds(): Promise<readonly CustomKind[]>;
   close(): Promise<void>;
 }
 
@@ -56,6 +59,7 @@ export async function openAccessReview(options: AccessReviewOptions): Promise<Ac
     whoAmI: () => whoAmI(client),
     mayI: access => mayI(client, access),
     mayBeInstalled: async resource => !resource.custom || !(await isNotDiscovered(client, resource).catch(() => false)),
+    customKinds: () => discoverCustomKinds(client),
     close: () => client.close(),
   };
 }

@@ -25,7 +25,7 @@ import type { Gap } from '../../results/gap.ts';
 import type { ApiClient, ClientOptions } from './api-client.ts';
 import { ApiFailure } from './api-failure.ts';
 import type { Connection } from './connection.ts';
-import { isNotDiscovered } from './discovery.ts';
+import { discoverCustomKinds, isNotDiscovered } from './discovery.ts';
 import { contextInCluster, type KubeconfigOptions } from './kubeconfig.ts';
 import { listPath, nameOfList } from './list-path.ts';
 import { type OpenedClient, openClient } from './open-client.ts';
@@ -108,20 +108,25 @@ export class LiveSource implements Source {
   async collect(resource: AnyResource, request: CollectRequest): Promise<Collected> {
     if (resource.id === Cluster.id) return await this.#cluster();
     if (resource.id === APIService.id) return await this.#collectApiServices(request);
-    if (resource.custom && (await this.#isNotInstalled(resource))) return { resource, objects: [], at: anytime };
+    // The members of a family are known to be installed.
+    const mayBeAbsent = resource.custom && !resource.only;
+    if (mayBeAbsent && (await this.#isNotInstalled(resource))) return { resource, objects: [], at: anytime };
     const { namespaces } = request;
     const collected = withoutOwnPods(await this.#list(resource, request));
     if (resource.id === Pod.id) this.#listedPods = collected.objects;
     if (resource.id === Node.id) this.#listedNodes = collected.objects;
     const isForbidden = collected.gap?.reason === 'forbidden';
     // The API server refuses a list before it looks whether the resource exists.
-    if (isForbidden && resource.custom && (await isNotDiscovered(this.#client, resource).catch(() => false)))
+    if (isForbidden && mayBeAbsent && (await isNotDiscovered(this.#client, resource).catch(() => false)))
       return { resource, objects: [], at: anytime };
     // A user who may not list all namespaces can still be allowed to list some.
     if (isForbidden && resource.namespaced && namespaces)
       return { ...collected, ...(await this.#listEach(namespaces, resource, request)) };
     return collected;
   }
+
+  readonly customKinds: Source['customKinds'] = async areDefined =>
+    areDefined ? [] : await discoverCustomKinds(this.#client);
 
   /** Lists the APIServices for checks. A list that was only read for custom resources is used once more. */
   #collectApiServices(request: CollectRequest): Promise<Collected> {

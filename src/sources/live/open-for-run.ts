@@ -109,12 +109,13 @@ function watchingEtcd(live: Source, client: ApiClient, onLost: () => void): Sour
       if (--waiting === 0) clearInterval(timer);
     }
   }
-  const { kind, target, cluster, notes } = live;
+  const { kind, target, cluster, notes, customKinds } = live;
   return {
     kind,
     target,
     cluster,
     notes,
+    customKinds,
     collect: (resource, request) => watched(live.collect(resource, request)),
     read: request => watched(live.read(request)),
     close: () => live.close(),
@@ -124,12 +125,13 @@ function watchingEtcd(live: Source, client: ApiClient, onLost: () => void): Sour
 /** Gives checks the answer that /readyz gave at the start. A later look asks again. */
 function withReadyz(live: Source, readyz: Readyz): Source {
   let isUsed = false;
-  const { kind, target, cluster, notes } = live;
+  const { kind, target, cluster, notes, customKinds } = live;
   return {
     kind,
     target,
     cluster,
     notes,
+    customKinds,
     collect: (resource, request) => live.collect(resource, request),
     async read(request) {
       if (isUsed || request.document.id !== ApiServerReadyz.id) return await live.read(request);

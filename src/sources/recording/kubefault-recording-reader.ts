@@ -9,8 +9,10 @@ import { timeless } from '../../evidence/interval.ts';
 import type { CollectRequest, Source } from '../../evidence/source.ts';
 import type { AnyObject, Collected } from '../../evidence/table.ts';
 import { groupBy } from '../../group-by.ts';
+import { customGroupOf } from '../../resources/api-groups.ts';
 import { Malformed } from '../../resources/malformed.ts';
 import type { AnyResource } from '../../resources/resource.ts';
+import { sheetOf } from '../../sdk/custom-resources/sheets.ts';
 import { version } from '../../version.ts';
 import type { Sink } from '../archive/tar.ts';
 import { isTooOldFor } from './earlier-versions.ts';
@@ -205,6 +207,17 @@ class OpenedRecording implements KubefaultRecording {
     const when = from && to ? `between ${from.slice(0, 19)}Z and ${to.slice(0, 19)}Z` : 'at an unknown time';
     this.notes = [`Recorded ${when} by kubefault ${manifest.version}: ${basename(path)}.`];
   }
+
+  /** Earlier versions recorded only custom kinds with a namespace, and also kinds that were not installed. */
+  readonly customKinds: Source['customKinds'] = () =>
+    Promise.resolve(
+      this.manifest.resources.flatMap(({ id, count, custom }) => {
+        const [, version = '', kind = ''] = id.split('/');
+        const group = customGroupOf(id);
+        const isKnown = custom !== undefined || (count > 0 && sheetOf({ group: group ?? '', kind }) !== undefined);
+        return group !== undefined && isKnown ? { group, version, kind, namespaced: true, ...custom } : [];
+      }),
+    );
 
   close(): Promise<void> {
     return Promise.resolve();

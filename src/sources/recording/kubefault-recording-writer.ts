@@ -87,6 +87,7 @@ function manifestOf(
     resources: tables.map(({ resource, objects, gap, seen, at }) => ({
       id: resource.id,
       count: objects.length,
+      ...(resource.only && { custom: { plural: resource.plural, namespaced: resource.namespaced } }),
       ...(gap && { gap }),
       seen: [...seen].toSorted(),
       at: toRecordedInterval(at),

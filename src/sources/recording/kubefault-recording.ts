@@ -42,6 +42,8 @@ export interface Manifest {
   readonly resources: readonly {
     readonly id: string;
     readonly count: number;
+    /** Set for a custom kind that the run has found in the cluster. */
+    readonly custom?: { readonly plural: string; readonly namespaced: boolean };
     readonly gap?: Gap;
     /** If there is a gap: the namespaces that are complete. */
     readonly seen: readonly string[];

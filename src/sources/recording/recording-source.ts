@@ -14,12 +14,14 @@ import { throwGap } from '../../evidence/gap-error.ts';
 import type { Interval } from '../../evidence/interval.ts';
 import type { CollectRequest, Source } from '../../evidence/source.ts';
 import type { AnyObject, Collected } from '../../evidence/table.ts';
+import { groupBy } from '../../group-by.ts';
 import { APIService, isApiAbsent } from '../../resources/api-service.ts';
-import { type AnyResource, Cluster, Event, type Pod, type Ref } from '../../resources/index.ts';
+import { isDropped } from '../../resources/field-path.ts';
+import { type AnyResource, Cluster, Event, kindOf, type Pod, type Ref } from '../../resources/index.ts';
 import { Malformed } from '../../resources/malformed.ts';
 import { formatRef, toRef } from '../../resources/to-ref.ts';
 import type { Gap } from '../../results/gap.ts';
-import { isOf, type RawObject } from '../raw-object.ts';
+import { customKindsIn, isOf, type RawObject } from '../raw-object.ts';
 import { type Coverage, remedyFor } from './coverage.ts';
 import type { RecordedLog } from './logs.ts';
 import { resourceVersionOf } from './object-times.ts';
@@ -51,6 +53,7 @@ export class RecordingSource implements Source {
   readonly notes: readonly string[];
   readonly #recording: Recording;
   readonly #at: Interval;
+  #byKind: ReadonlyMap<unknown, readonly RawObject[]> | undefined;
   #namespacesWithAllLogs: ReadonlySet<string> | undefined;
 
   /** @param at when the recording was made */
@@ -61,6 +64,8 @@ export class RecordingSource implements Source {
     this.cluster = basename(path);
     this.notes = [noteOnTime(at), ...recording.notes];
   }
+
+  readonly customKinds: Source['customKinds'] = () => Promise.resolve(customKindsIn(this.#recording.objects));
 
   close(): Promise<void> {
     return Promise.resolve();
@@ -135,7 +140,7 @@ export class RecordingSource implements Source {
 
   /** Is a custom resource certainly not installed? */
   #isNotServed(resource: AnyResource): boolean {
-    if (!resource.custom || !this.#recording.coverageOf(APIService).isComplete) return false;
+    if (!resource.custom || resource.only || !this.#recording.coverageOf(APIService).isComplete) return false;
     return isApiAbsent(
       resource,
       this.#recording.objects.filter(object => isOf(APIService, object)),
@@ -145,7 +150,8 @@ export class RecordingSource implements Source {
   /** Returns the objects of a resource. If an object was recorded more than once, its newest version counts. */
   #newest(resource: AnyResource): Iterable<RawObject> {
     const newest = new Map<string, RawObject>();
-    for (const object of this.#recording.objects) {
+    this.#byKind ??= groupBy(this.#recording.objects, ({ kind }) => kind);
+    for (const object of this.#byKind.get(kindOf(resource)) ?? []) {
       if (!isOf(resource, object)) continue;
       const key = `${String(object.metadata?.namespace)}/${String(object.metadata?.name)}`;
       const other = newest.get(key);
@@ -346,7 +352,7 @@ function withGap(value: unknown, [key, ...rest]: PathInObject, onRead: () => nev
   if (typeof value !== 'object' || value === null || key === undefined) return value;
   const descriptors = Object.getOwnPropertyDescriptors(value) as Record<string, PropertyDescriptor>;
   const field = descriptors[key];
-  if (!field) return value;
+  if (!field || isDropped(value, key)) return value;
   const isEndOfPath = rest.length === 0;
   // A masked field already has a getter, which some checks may call. Now the field is a gap for all checks.
   const isMasked = field.get !== undefined;

@@ -1,0 +1,36 @@
+import type { AddOn } from '../sheet.ts';
+
+const common = {
+  normal: ['metadata.annotations["eck.k8s.elastic.co/managed"]=false'],
+  healthy: ['status.health=green'],
+  operator: ['elastic-operator'],
+};
+/** These kinds are red until their first Pod is Ready. */
+const clients = { kibana: 'Kibana', apm: 'ApmServer', beat: 'Beat', agent: 'Agent', logstash: 'Logstash' };
+
+export const elastic: AddOn = {
+  name: 'Elastic Cloud on Kubernetes',
+  reference: 'https://www.elastic.co/docs/reference/cloud-on-k8s/api-docs',
+  sheets: [
+    {
+      ...common,
+      group: 'elasticsearch.k8s.elastic.co',
+      kind: 'Elasticsearch',
+      down: ['status.health=red', 'status.phase=Invalid', 'status.health=unknown for 15m'],
+      degraded: ['status.phase=Stalled', 'status.phase=ApplyingChanges for 2h'],
+      // A single node cannot place replicas, and is always yellow.
+      healthy: ['status.health=green|yellow'],
+      partsLabel: 'elasticsearch.k8s.elastic.co/cluster-name',
+      repair:
+        'If the health is red, a primary shard is unassigned: GET _cluster/allocation/explain says why. If the phase is Invalid, the events name the field.',
+    },
+    ...Object.entries(clients).map(([name, kind]) => ({
+      ...common,
+      group: `${name}.k8s.elastic.co`,
+      kind,
+      degraded: ['status.health=red for 10m'],
+      needs: ['Elasticsearch spec.elasticsearchRef'],
+      repair: 'Read the log of its Pod, and check the association with Elasticsearch.',
+    })),
+  ],
+};

@@ -1,0 +1,24 @@
+import { type AddOn, sheetsFor } from '../sheet.ts';
+
+const common = { group: 'ceph.rook.io', operator: ['rook-ceph-operator'] };
+
+export const rook: AddOn = {
+  name: 'Rook',
+  reference: 'https://rook.io/docs/rook/latest/CRDs/specification/',
+  sheets: [
+    {
+      ...common,
+      kind: 'CephCluster',
+      down: ['status.ceph.health=HEALTH_ERR', 'status.phase=Failure'],
+      degraded: ['status.ceph.health=HEALTH_WARN for 15m', 'status.phase=Progressing|Connecting for 1h'],
+      healthy: ['status.ceph.health=HEALTH_OK'],
+      repair: 'status.ceph.details names the failing checks of Ceph. In the toolbox, ceph health detail says more.',
+    },
+    ...sheetsFor(['CephBlockPool', 'CephFilesystem', 'CephObjectStore'], {
+      ...common,
+      degraded: ['status.phase=Failure|ReconcileFailed', 'status.phase=Progressing for 1h'],
+      healthy: ['status.phase=Ready|Connected'],
+      repair: 'Correct the error in the log of rook-ceph-operator. Too few OSDs for the replicas are a common reason.',
+    }),
+  ],
+};
