@@ -155,7 +155,7 @@ function stepsOf(
     async healthy() {
       // Earlier scenarios must be deleted first. If this scenario stopped a Node, their Pods on this Node would remain.
       if (!options.others) await tools.eventually('the deletion of earlier namespaces', () => nothingTerminates(tools));
-      if (scenario.images) await options.kind.loadImages(cluster.name, scenario.images, { signal: options.signal });
+      if (scenario.images) await options.kind.loadImages(cluster.name, scenario.images);
       if (hasNamespace) await tools.eventually('its namespace', () => makeNamespace(tools));
       if (healthy !== undefined) await apply(tools, healthy);
       for (const workload of workloadsOf(healthy ?? ''))

@@ -23,7 +23,7 @@ for (const file of readdirSync(folder))
       readFileSync(join(folder, file), 'utf8'),
     )) {
       const [group, version, kind] = type.split('/');
-      const sheet = sheetOf({ group, kind }) ?? { group };
+      const sheet: any = sheetOf({ group, kind });
       const time = new Date(now - age * 60_000).toISOString();
       const managedFields = [{ time, owns: ['spec', 'status'] }];
       const namespace = sheet.clusterScoped ? undefined : 'shop';

@@ -12,6 +12,7 @@ export default defineContract(check, {
       },
     ],
     'fail-no-ready-pod': [{ on: 'Deployment operators/flux-kustomize', message: 'down', fix: null }],
+    'fail-daemon-set': [{ on: 'DaemonSet longhorn-system/longhorn-manager', message: 'down' }],
     'fail-writer-of-status': [
       { on: 'StatefulSet operators/queue-operator', message: 'mayBeDown' },
       { on: 'Queue shop/cart', message: 'stale' },
