@@ -12,3 +12,23 @@
   type: keda.sh/v1alpha1/ScaledObject
   is: normal
   status: { conditions: [{ type: Ready, status: Unknown }, { type: Paused, status: 'True' }] }
+- when: only one direction is paused, and the trigger fails
+  type: keda.sh/v1alpha1/ScaledObject
+  is: degraded
+  metadata: { annotations: { autoscaling.keda.sh/paused-scale-in: 'true' } }
+  status: { conditions: [{ type: Ready, status: 'False', reason: TriggerError }, { type: Paused, status: 'True' }] }
+- when: one of its triggers fails
+  type: keda.sh/v1alpha1/ScaledObject
+  age: 5
+  is: degraded
+  status: { conditions: [{ type: Ready, status: Unknown, reason: PartialTriggerError }] }
+- when: its autoscaler gets no metrics
+  type: keda.sh/v1alpha1/ScaledObject
+  is: degraded
+  status:
+    conditions: [{ type: Ready, status: 'True' }, { type: HPAActive, status: 'False', reason: HPAMetricsUnavailable }]
+- when: it is new
+  type: keda.sh/v1alpha1/ScaledJob
+  age: 1
+  is: progressing
+  status: { conditions: [{ type: Ready, status: Unknown }, { type: Active, status: Unknown }] }

@@ -12,6 +12,7 @@ export const argoCd: AddOn = {
       group,
       kind: 'Application',
       addedIn: '0.1.1',
+      normal: ['metadata.annotations["argocd.argoproj.io/skip-reconcile"]=true and !status.health'],
       down: [
         'ComparisonError',
         'InvalidSpecError',
@@ -22,23 +23,26 @@ export const argoCd: AddOn = {
       ],
       degraded: [
         failedSync,
-        'status.operationState.phase=Running|Terminating for 1h',
-        'status.health.status=Progressing for 1h',
+        'UnknownError',
+        // Argo CD rewrites the status every few minutes, so the start of the sync gives its age.
+        'status.operationState.phase=Running|Terminating and status.operationState.startedAt<now for 1h',
+        'status.health.status=Progressing|Missing for 1h',
       ],
       healthy: ['status.health.status=Healthy|Suspended'],
       parts: ['Deployment status.resources[]'],
       partsIf: ['!ComparisonError and !InvalidSpecError'],
       operator: ['argocd-application-controller'],
       repair:
-        'Correct in Git what the message reports, and sync again. argocd app get lists the objects that are not healthy.',
+        'Correct in Git what the message reports, and sync again. argocd app get NAME shows the health of each object.',
     },
     {
       group,
       kind: 'ApplicationSet',
       down: ['ErrorOccurred=True', 'ResourcesUpToDate=False and ResourcesUpToDate.reason=*Error*'],
+      degraded: ['InvalidRolloutConfig=True'],
       healthy: ['ResourcesUpToDate=True'],
       operator: ['argocd-applicationset-controller'],
-      repair: 'Correct the generator or the template. Until then, no Application is created or updated.',
+      repair: 'Correct the generator or the template. Until then, its Applications may be missing or outdated.',
     },
   ],
 };

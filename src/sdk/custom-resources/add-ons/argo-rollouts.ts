@@ -15,16 +15,22 @@ export const argoRollouts: AddOn = {
     {
       ...common,
       kind: 'Rollout',
-      normal: ['status.phase=Paused', 'spec.paused=true and !status.abort'],
+      // An inconclusive analysis also pauses the Rollout, but nobody has planned that pause.
+      normal: [
+        'status.phase=Paused and !status.pauseConditions',
+        'status.phase=Paused and status.pauseConditions[].reason!=Inconclusive*',
+      ],
       down: [
         'Progressing=False and Progressing.reason=RolloutAborted|ProgressDeadlineExceeded',
         'InvalidSpec=True',
         'status.phase=Degraded',
+        'Available=False and spec.replicas!=0 and !status.availableReplicas for 15m',
       ],
+      degraded: ['ReplicaFailure=True', 'status.pauseConditions[].reason=Inconclusive*'],
       healthy: ['status.phase=Healthy|Progressing', 'Available=True'],
       deploys: true,
       repair:
-        'The stable version keeps running. Correct the new version, or set the Pod template back. kubectl argo rollouts retry rollout tries the same version again.',
+        'Correct the new version, or set the Pod template back. After an abort, kubectl argo rollouts retry rollout NAME tries the same version again.',
     },
     ...sheetsFor(['AnalysisRun', 'Experiment'], {
       ...common,

@@ -15,14 +15,14 @@ export const certManager: AddOn = {
       down: ['status.notAfter<now', 'Ready=False and Issuing=False', 'Ready!=True for 15m'],
       // Ready stays True until the certificate expires.
       degraded: [
-        'Issuing=False and Issuing.reason=Failed and status.notAfter',
+        'Issuing=False and Issuing.reason!=Issued and status.notAfter',
         'status.renewalTime<now and status.notAfter for 1h',
       ],
       healthy: ['Ready=True'],
       needs,
       produces: ['Secret spec.secretName'],
       repair:
-        'Correct what the newest CertificateRequest, Order or Challenge reports. After a failure, cert-manager waits at least an hour: cmctl renew tries again at once.',
+        'Correct what the newest CertificateRequest, Order or Challenge reports. After a failure, cert-manager waits an hour or more. cmctl renew NAME tries again at once, and counts against the rate limits of the CA.',
     },
     ...sheetsFor(['Issuer', 'ClusterIssuer'], {
       ...common,

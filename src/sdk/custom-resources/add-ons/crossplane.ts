@@ -1,13 +1,16 @@
 import { type AddOn, sheetsFor } from '../sheet.ts';
 
-const ofPackage = { group: 'pkg.crossplane.io', clusterScoped: true, operator: ['crossplane'] };
+/** An empty list of management policies also pauses an object. */
+const normal = ['metadata.annotations["crossplane.io/paused"]=true', 'Synced=False and Synced.reason=ReconcilePaused'];
+const ofPackage = { group: 'pkg.crossplane.io', clusterScoped: true, normal, operator: ['crossplane'] };
 /** The provider leaves Ready as it was if it cannot reach the cloud. A database can take an hour to be created. */
 const managed = {
-  normal: ['metadata.annotations["crossplane.io/paused"]=true'],
+  normal,
   degraded: [
     'Synced=False',
     'LastAsyncOperation=False',
-    'Ready=False and Ready.reason=Unavailable',
+    // Some providers report Unavailable while the cloud applies a change.
+    'Ready=False and Ready.reason=Unavailable for 15m',
     'Ready=False for 1h',
   ],
   repair: 'Correct the field, the permission or the ProviderConfig that the message names.',
@@ -25,10 +28,16 @@ export const crossplane: AddOn = {
     }),
     ...sheetsFor(['ProviderRevision', 'FunctionRevision', 'ConfigurationRevision'], {
       ...ofPackage,
-      normal: ['spec.desiredState=Inactive'],
+      normal: [...normal, 'spec.desiredState=Inactive'],
       degraded: ['Healthy=False for 10m', 'RevisionHealthy=False for 10m', 'RuntimeHealthy=False for 10m'],
       repair: 'Correct the dependencies of the package, or read the log of its Pod.',
     }),
+    {
+      ...ofPackage,
+      kind: 'Lock',
+      degraded: ['Resolved=False for 10m'],
+      repair: 'Install versions of the packages whose dependencies agree.',
+    },
     {
       ...ofPackage,
       group: 'apiextensions.crossplane.io',

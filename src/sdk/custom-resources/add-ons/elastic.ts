@@ -17,19 +17,23 @@ export const elastic: AddOn = {
       group: 'elasticsearch.k8s.elastic.co',
       kind: 'Elasticsearch',
       down: ['status.health=red', 'status.phase=Invalid', 'status.health=unknown for 15m'],
-      degraded: ['status.phase=Stalled', 'status.phase=ApplyingChanges for 2h'],
-      // A single node cannot place replicas, and is always yellow.
+      degraded: [
+        'status.phase=Stalled',
+        'status.phase=ApplyingChanges for 2h',
+        // A single node cannot place replicas, and is always yellow.
+        'status.health=yellow and status.availableNodes!=1 for 2h',
+      ],
       healthy: ['status.health=green|yellow'],
       partsLabel: 'elasticsearch.k8s.elastic.co/cluster-name',
       repair:
-        'If the health is red, a primary shard is unassigned: GET _cluster/allocation/explain says why. If the phase is Invalid, the events name the field.',
+        'If the health is red or yellow, a shard is unassigned: GET _cluster/allocation/explain says why. If the phase is Invalid, the events name the field.',
     },
     ...Object.entries(clients).map(([name, kind]) => ({
       ...common,
       group: `${name}.k8s.elastic.co`,
       kind,
-      degraded: ['status.health=red for 10m'],
-      needs: ['Elasticsearch spec.elasticsearchRef'],
+      degraded: ['status.health=red for 10m', 'status.health=yellow for 1h'],
+      needs: ['Elasticsearch spec.elasticsearchRef or spec.elasticsearchRefs[]'],
       repair: 'Read the log of its Pod, and check the association with Elasticsearch.',
     })),
   ],

@@ -17,7 +17,9 @@ export const externalSecrets: AddOn = {
       ...common,
       kind: 'ExternalSecret',
       ...byReady('degraded'),
-      needs: ['SecretStore spec.secretStoreRef'],
+      needs: ['spec.secretStoreRef', 'spec.data[].sourceRef.storeRef', 'spec.dataFrom[].sourceRef.storeRef'].map(
+        path => `SecretStore ${path}`,
+      ),
       produces: ['Secret spec.target.name or metadata.name'],
       repair:
         'Create the key at the provider, or correct its name and the permissions of the store. Do not create the Secret by hand: the operator creates it.',

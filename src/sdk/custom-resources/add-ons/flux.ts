@@ -19,6 +19,13 @@ const image = {
   degraded: failing,
   operator: ['image-reflector-controller'],
 };
+const ofFluxOperator = {
+  ...common,
+  group: 'fluxcd.controlplane.io',
+  normal: ['metadata.annotations["fluxcd.controlplane.io/reconcile"]=disabled'],
+  operator: ['flux-operator'],
+  repair: 'Correct what the message reports. The log of flux-operator says more.',
+};
 
 export const flux: AddOn = {
   name: 'Flux',
@@ -36,7 +43,7 @@ export const flux: AddOn = {
       partsIf: ['Ready.reason=HealthCheckFailed|Progressing'],
       operator: ['kustomize-controller'],
       repair:
-        'Correct in Git what the message reports. flux reconcile kustomization --with-source tries again at once.',
+        'Correct in Git what the message reports. flux reconcile kustomization NAME --with-source tries again at once.',
     },
     {
       ...common,
@@ -55,7 +62,7 @@ export const flux: AddOn = {
       partsLabel: 'helm.toolkit.fluxcd.io/name',
       operator: ['helm-controller'],
       repair:
-        'Correct the values or the chart in Git. If the retries are used up, flux reconcile helmrelease --reset tries again.',
+        'Correct the values or the chart in Git. If the retries are used up, flux reconcile helmrelease NAME --reset tries again.',
     },
     ...sheetsFor(['GitRepository', 'OCIRepository', 'Bucket'], source),
     // A HelmRepository of the type oci is only an address, and has no status.
@@ -78,7 +85,7 @@ export const flux: AddOn = {
       kind: 'ImageUpdateAutomation',
       needs: ['GitRepository spec.sourceRef'],
       operator: ['image-automation-controller'],
-      repair: 'Give the credentials of the GitRepository the permission to push.',
+      repair: 'Correct what the message reports. The credentials of the GitRepository need the permission to push.',
     },
     {
       ...common,
@@ -89,5 +96,7 @@ export const flux: AddOn = {
       operator: ['notification-controller'],
       repair: 'Create the Secret with the token of the webhook.',
     },
+    ...sheetsFor(['FluxInstance', 'ResourceSet'], { ...ofFluxOperator, down: failing, deploys: true }),
+    { ...ofFluxOperator, kind: 'ResourceSetInputProvider', degraded: failing, needs: ['Secret spec.secretRef'] },
   ],
 };

@@ -8,6 +8,10 @@ const route = {
   needs: ['Gateway spec.parentRefs[]'],
   repair: 'Correct parentRefs or backendRefs. A reference to another namespace needs a ReferenceGrant.',
 };
+const ofListeners = ['Accepted=False', 'ResolvedRefs=False', 'Conflicted=True', 'Programmed=False for 10m'].map(
+  rule => `status.listeners[].conditions.${rule}`,
+);
+const certificates = 'Secret spec.listeners[].tls.certificateRefs[]';
 
 export const gatewayApi: AddOn = {
   name: 'Gateway API',
@@ -27,13 +31,26 @@ export const gatewayApi: AddOn = {
       addedIn: '0.1.1',
       // A cloud needs minutes for a new load balancer.
       down: ['Accepted=False', 'Accepted!=True for 10m', 'Programmed!=True for 10m'],
-      degraded: ['Accepted=False', 'ResolvedRefs=False', 'Conflicted=True', 'Programmed=False for 10m'].map(
-        rule => `status.listeners[].conditions.${rule}`,
-      ),
+      degraded: ['ResolvedRefs=False', ...ofListeners],
       healthy: ['Programmed=True'],
-      needs: ['GatewayClass spec.gatewayClassName', 'Secret spec.listeners[].tls.certificateRefs[]'],
+      needs: ['GatewayClass spec.gatewayClassName', certificates],
       repair:
-        'Correct what the condition reports. The reason Pending means that no controller serves the GatewayClass.',
+        'Correct what the condition reports. If the reason stays Pending, check that a controller serves the GatewayClass.',
+    },
+    {
+      group,
+      kind: 'ListenerSet',
+      degraded: ['Accepted=False', ...ofListeners, 'Programmed!=True for 10m'],
+      healthy: ['Programmed=True'],
+      needs: ['Gateway spec.parentRef', certificates],
+      repair: 'Correct the listener, or allow the ListenerSet in spec.allowedListeners of its Gateway.',
+    },
+    // A policy has no status until a route uses its Service.
+    {
+      group,
+      kind: 'BackendTLSPolicy',
+      degraded: ['Accepted', 'ResolvedRefs'].map(type => `status.ancestors[].conditions.${type}=False`),
+      repair: 'Correct targetRefs, or the reference to the certificate of the CA.',
     },
     // The check network/gateway-route-not-accepted examines these routes in the version v1.
     ...sheetsFor(['HTTPRoute', 'GRPCRoute'], { ...route, normal: [`apiVersion=${group}/v1`] }),

@@ -4,17 +4,23 @@ import { type AddOn, sheetsFor } from '../sheet.ts';
 const analysed = {
   degraded: ['status.validationMessages[].level=ERROR'],
   operator: ['istiod'],
-  repair: 'istioctl analyze explains the message.',
+  repair: 'Correct what the status reports. istioctl analyze explains the codes of its messages.',
 };
 
 export const istio: AddOn = {
   name: 'Istio',
   reference: 'https://istio.io/latest/docs/reference/config/config-status/',
   sheets: [
-    ...sheetsFor(['VirtualService', 'DestinationRule', 'Gateway', 'ServiceEntry', 'Sidecar'], {
+    ...sheetsFor(['VirtualService', 'DestinationRule', 'Gateway', 'Sidecar'], {
       ...analysed,
       group: 'networking.istio.io',
     }),
+    {
+      ...analysed,
+      group: 'networking.istio.io',
+      kind: 'ServiceEntry',
+      degraded: [...analysed.degraded, 'status.conditions["istio.io/WaypointBound"]=False'],
+    },
     {
       ...analysed,
       group: 'security.istio.io',
@@ -34,8 +40,9 @@ export const istio: AddOn = {
       kind: 'Istio',
       clusterScoped: true,
       down: ['Reconciled=False', 'Ready!=True for 10m'],
+      degraded: ['DependenciesHealthy=False for 10m'],
       healthy: ['Ready=True'],
-      operator: ['sail-operator', 'sailoperator'],
+      operator: ['sail-operator'],
       repair: 'Correct the values, or read the log of istiod.',
     },
   ],

@@ -16,7 +16,15 @@ export const karpenter: AddOn = {
     {
       ...common,
       kind: 'NodePool',
-      degraded: ['NodeClassReady=False', 'Ready=False', 'NodeRegistrationHealthy=False', 'Ready!=True for 15m'],
+      // Early releases of v1beta1 write no conditions.
+      normal: ['apiVersion=karpenter.sh/v1beta1 and !status.conditions'],
+      degraded: [
+        'NodeClassReady=False',
+        'ValidationSucceeded=False',
+        'Ready=False',
+        'NodeRegistrationHealthy=False',
+        'Ready!=True for 15m',
+      ],
       healthy: ['Ready=True'],
       needs: ['EC2NodeClass spec.template.spec.nodeClassRef'],
       nodeTemplate: 'spec.template',
@@ -29,9 +37,10 @@ export const karpenter: AddOn = {
       degraded: [
         'Launched=False',
         'Launched=Unknown and Launched.reason!=AwaitingReconciliation',
+        'Registered=False and Registered.reason=MultipleNodesFound',
         'Registered!=True for 10m',
         'Initialized!=True for 15m',
-        'Ready=False for 15m',
+        'Ready!=True for 15m',
       ],
       healthy: ['Ready=True'],
       needs: ['EC2NodeClass spec.nodeClassRef', 'Node status.nodeName'],
@@ -41,5 +50,7 @@ export const karpenter: AddOn = {
     },
     { ...ofClass, group: 'karpenter.k8s.aws', kind: 'EC2NodeClass' },
     { ...ofClass, group: 'karpenter.azure.com', kind: 'AKSNodeClass' },
+    // EKS Auto Mode runs Karpenter outside the cluster.
+    { ...ofClass, group: 'eks.amazonaws.com', kind: 'NodeClass' },
   ],
 };

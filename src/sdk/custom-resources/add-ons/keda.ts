@@ -1,13 +1,17 @@
 import type { AddOn } from '../sheet.ts';
 
+const paused = (direction: string): string => `metadata.annotations["autoscaling.keda.sh/paused-${direction}"]`;
+const failing = ['Ready=False', 'Ready=Unknown and Ready.reason=PartialTriggerError', 'Ready!=True for 15m'];
+
 // Active is False while a trigger has no work, which is normal.
 const common = {
   group: 'keda.sh',
-  normal: ['Paused=True'],
+  // Paused is also True if only one direction is paused. The triggers must still work then.
+  normal: [`Paused=True and !${paused('scale-in')} and !${paused('scale-out')}`],
   healthy: ['Ready=True'],
   operator: ['keda-operator'],
   repair:
-    'Correct the address or the credentials of the trigger. The events and the log of keda-operator name the trigger.',
+    'Correct the target, or the address or the credentials of the trigger. The events and the log of keda-operator name the error.',
 };
 
 export const keda: AddOn = {
@@ -17,13 +21,14 @@ export const keda: AddOn = {
     {
       ...common,
       kind: 'ScaledObject',
-      degraded: ['Ready=False', 'Fallback=True', 'Ready!=True for 15m'],
+      // Ready stays True if the HorizontalPodAutoscaler gets no metrics.
+      degraded: [...failing, 'Fallback=True', 'HPAActive=False for 5m'],
       produces: ['HorizontalPodAutoscaler status.hpaName'],
     },
     {
       ...common,
       kind: 'ScaledJob',
-      degraded: ['Ready=False', 'Ready=Unknown and Ready.reason=PartialTriggerError', 'Ready!=True for 15m'],
+      degraded: failing,
     },
   ],
 };

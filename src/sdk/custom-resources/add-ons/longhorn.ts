@@ -10,7 +10,13 @@ export const longhorn: AddOn = {
       ...common,
       kind: 'Volume',
       down: ['status.robustness=faulted'],
-      degraded: ['Scheduled=False', 'status.robustness=degraded for 1h', 'status.state=attaching|detaching for 10m'],
+      degraded: [
+        'Scheduled=False',
+        // Longhorn rewrites the status whenever the volume grows, so lastDegradedAt gives the age.
+        'status.robustness=degraded and status.lastDegradedAt<now for 1h',
+        'status.robustness=degraded for 1h',
+        'status.state=attaching|detaching for 10m',
+      ],
       healthy: ['status.robustness=healthy', 'status.state=detached'],
       produces: ['PersistentVolumeClaim status.kubernetesStatus.pvcName in status.kubernetesStatus.namespace'],
       repair:
@@ -20,10 +26,11 @@ export const longhorn: AddOn = {
     {
       ...common,
       kind: 'Node',
-      degraded: ['Ready=False'],
+      degraded: ['Ready=False', 'MountPropagation=False'],
       healthy: ['Ready=True'],
       needs: ['Node metadata.name'],
-      repair: 'Start the Node, or its Pod of longhorn-manager.',
+      repair:
+        'Correct what the condition reports: start the Node or its Pod of longhorn-manager, or enable mount propagation.',
     },
     {
       ...common,

@@ -10,7 +10,7 @@ export const prometheusOperator: AddOn = {
       down: ['Reconciled=False', 'Available=False for 10m'],
       degraded: ['Available=Degraded for 15m'],
       healthy: ['Available=True'],
-      operator: ['prometheus-operator', 'kube-prometheus-stack-operator'],
+      operator: ['prometheus-operator', 'kube-prometheus-stack-operator', 'kube-prometheus-stack-prometheus-operator'],
       repair:
         'If Reconciled is False, correct the configuration or the Secret that the message names. Otherwise, read the log of the Pod that is not Ready.',
     }),

@@ -10,9 +10,18 @@ export const rook: AddOn = {
       ...common,
       kind: 'CephCluster',
       down: ['status.ceph.health=HEALTH_ERR', 'status.phase=Failure'],
-      degraded: ['status.ceph.health=HEALTH_WARN for 15m', 'status.phase=Progressing|Connecting for 1h'],
+      degraded: [
+        // The check of Ceph sets the phase back to Ready every minute. Only this condition keeps an error of the operator.
+        'Progressing=False and Progressing.reason=ClusterProgressing',
+        'status.state=Error',
+        'status.ceph.health=HEALTH_WARN for 15m',
+        // The field lastChanged is missing if the health has never changed.
+        'status.ceph.health=HEALTH_WARN and !status.ceph.lastChanged and Ready=True for 15m',
+        'status.phase=Progressing|Connecting for 1h',
+      ],
       healthy: ['status.ceph.health=HEALTH_OK'],
-      repair: 'status.ceph.details names the failing checks of Ceph. In the toolbox, ceph health detail says more.',
+      repair:
+        'status.ceph.details names the failing checks of Ceph. In the toolbox, ceph health detail says more. If Ceph is healthy, read the log of rook-ceph-operator.',
     },
     ...sheetsFor(['CephBlockPool', 'CephFilesystem', 'CephObjectStore'], {
       ...common,

@@ -20,7 +20,7 @@ export const strimzi: AddOn = {
     {
       ...common,
       kind: 'KafkaConnector',
-      degraded: failing,
+      degraded: [...failing, 'status.connectorStatus.tasks[].state=FAILED'],
       operator,
       needs: ['KafkaConnect metadata.labels["strimzi.io/cluster"]'],
       repair: 'Correct the configuration of the connector. status.connectorStatus has the error of each task.',
@@ -28,6 +28,7 @@ export const strimzi: AddOn = {
     {
       ...common,
       kind: 'KafkaTopic',
+      normal: [...common.normal, 'metadata.annotations["strimzi.io/managed"]=false'],
       degraded: failing,
       needs: ofKafka,
       repair: 'Correct the settings of the topic. The number of partitions cannot decrease.',
@@ -37,7 +38,7 @@ export const strimzi: AddOn = {
       kind: 'KafkaUser',
       degraded: failing,
       needs: ofKafka,
-      produces: ['Secret metadata.name'],
+      produces: ['Secret status.secret or metadata.name'],
       repair: 'Correct the authentication or the ACLs of the user.',
     },
   ],

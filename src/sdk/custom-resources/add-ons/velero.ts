@@ -1,7 +1,9 @@
 import { type AddOn, sheetsFor } from '../sheet.ts';
 
 const common = { group: 'velero.io', operator: ['velero'] };
-const failed = 'status.phase=Failed|PartiallyFailed|FailedValidation';
+const unfinished = 'status.phase!=Completed|Deleting';
+/** Velero rewrites the status while it works, so the start gives the age. */
+const failing = ['status.phase=*Failed*', `${unfinished} and status.startTimestamp<now for 6h`, `${unfinished} for 6h`];
 
 export const velero: AddOn = {
   name: 'Velero',
@@ -13,22 +15,31 @@ export const velero: AddOn = {
       degraded: ['status.phase=Unavailable'],
       healthy: ['status.phase=Available'],
       needs: ['Secret spec.credential'],
-      repair: 'Correct the bucket or its credentials. Until then, every backup fails.',
+      repair: 'Correct the bucket or its credentials. Until then, every backup to this location fails.',
+    },
+    {
+      ...common,
+      kind: 'BackupRepository',
+      degraded: ['status.phase=NotReady'],
+      healthy: ['status.phase=Ready'],
+      needs: ['BackupStorageLocation spec.backupStorageLocation'],
+      repair: 'Correct what status.message reports. Keep the password of the repository: the existing backups need it.',
     },
     {
       ...common,
       kind: 'Backup',
-      degraded: [failed, 'status.phase=New|InProgress for 6h'],
+      normal: ['status.phase=Deleting'],
+      degraded: failing,
       healthy: ['status.phase=Completed'],
       needs: ['BackupStorageLocation spec.storageLocation'],
-      repair: 'velero backup describe --details and velero backup logs name the errors.',
+      repair: 'velero backup describe NAME --details and velero backup logs NAME show the errors.',
     },
     {
       ...common,
       kind: 'Restore',
-      degraded: [failed],
+      degraded: failing,
       healthy: ['status.phase=Completed'],
-      repair: 'velero restore describe --details names the errors.',
+      repair: 'velero restore describe NAME --details shows the errors.',
     },
     {
       ...common,
