@@ -175,6 +175,12 @@ rules:
     verbs:
       - list
   - apiGroups:
+      - eks.amazonaws.com
+    resources:
+      - nodeclasses
+    verbs:
+      - list
+  - apiGroups:
       - elasticsearch.k8s.elastic.co
     resources:
       - elasticsearches
@@ -191,12 +197,22 @@ rules:
     verbs:
       - list
   - apiGroups:
+      - fluxcd.controlplane.io
+    resources:
+      - fluxinstances
+      - resourcesetinputproviders
+      - resourcesets
+    verbs:
+      - list
+  - apiGroups:
       - gateway.networking.k8s.io
     resources:
+      - backendtlspolicies
       - gatewayclasses
       - gateways
       - grpcroutes
       - httproutes
+      - listenersets
       - tcproutes
       - tlsroutes
       - udproutes
@@ -340,8 +356,22 @@ rules:
       - configurations
       - functionrevisions
       - functions
+      - locks
       - providerrevisions
       - providers
+    verbs:
+      - list
+  - apiGroups:
+      - policies.kyverno.io
+    resources:
+      - generatingpolicies
+      - imagevalidatingpolicies
+      - mutatingpolicies
+      - namespacedgeneratingpolicies
+      - namespacedimagevalidatingpolicies
+      - namespacedmutatingpolicies
+      - namespacedvalidatingpolicies
+      - validatingpolicies
     verbs:
       - list
   - apiGroups:
@@ -355,7 +385,11 @@ rules:
     resources:
       - backups
       - clusters
+      - databases
+      - poolers
+      - publications
       - scheduledbackups
+      - subscriptions
     verbs:
       - list
   - apiGroups:
@@ -401,6 +435,7 @@ rules:
   - apiGroups:
       - velero.io
     resources:
+      - backuprepositories
       - backups
       - backupstoragelocations
       - restores

@@ -6,6 +6,7 @@ import type { AnyCheck } from '../sdk/check.ts';
 import { resolveWaivers } from '../waivers/read-waivers.ts';
 import type { Config } from './config.ts';
 import { configSchema } from './config-schema.ts';
+import { validateSheets } from './sheet-schema.ts';
 
 /**
  * Reads a configuration in YAML, JSON, TypeScript or JavaScript.
@@ -37,6 +38,7 @@ async function runConfigFile(path: string): Promise<PlacedFile> {
 export function validateConfig(file: PlacedFile, checks: Readonly<Record<string, AnyCheck>>): Config {
   validateFile(file, configSchema(checks), 'the configuration');
   const config = file.content as Config;
+  validateSheets(file, config.customResources ?? []);
   resolveWaivers(file, config.waivers ?? [], checks);
   return config;
 }

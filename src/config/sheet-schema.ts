@@ -1,8 +1,10 @@
-const texts = (format: 'rule' | 'link', description: string): object => ({
-  type: 'array',
-  items: { type: 'string', format },
-  description,
-});
+import { failure } from '../errors.ts';
+import type { PlacedFile } from '../files/placed-file.ts';
+import { parseLink } from '../sdk/custom-resources/links.ts';
+import { parseRule } from '../sdk/custom-resources/rule.ts';
+import type { Sheet } from '../sdk/custom-resources/sheet.ts';
+
+const texts = (description: string): object => ({ type: 'array', items: { type: 'string' }, description });
 
 /** The JSON Schema of the sheets for custom kinds. */
 export const sheetList = {
@@ -22,20 +24,20 @@ export const sheetList = {
       plural: { type: 'string', pattern: '^[a-z0-9-]+$', description: 'The name in URLs, if the plural is irregular' },
       clusterScoped: { type: 'boolean', description: 'The objects have no namespace' },
       ignore: { type: 'boolean', description: 'Runs do not list the objects' },
-      normal: texts('rule', 'States that are meant, such as a pause'),
-      down: texts('rule', 'States in which the service is down, or the wanted version is not live'),
-      degraded: texts('rule', 'Problems that do not block'),
-      healthy: texts('rule', 'States in which an object works'),
+      normal: texts('States that are meant, such as a pause'),
+      down: texts('States in which the service is down, or the wanted version is not live'),
+      degraded: texts('Problems that do not block'),
+      healthy: texts('States in which an object works'),
       deploys: { type: 'boolean', description: 'An observedGeneration that stays behind blocks' },
-      needs: texts('link', 'Objects whose failure can explain a problem'),
-      produces: texts('link', 'Objects that the controller creates'),
-      parts: texts('link', 'Objects whose health the object sums up'),
+      needs: texts('Objects whose failure can explain a problem'),
+      produces: texts('Objects that the controller creates'),
+      parts: texts('Objects whose health the object sums up'),
       partsLabel: {
         type: 'string',
         minLength: 1,
         description: 'A label of workloads and Pods whose value names the object',
       },
-      partsIf: texts('rule', 'The problems that a part can explain. Absent: all problems'),
+      partsIf: texts('The problems that a part can explain. Absent: all problems'),
       operator: {
         type: 'array',
         items: { type: 'string', minLength: 1 },
@@ -45,3 +47,29 @@ export const sheetList = {
     },
   },
 } as const;
+
+const languages = [
+  {
+    fields: ['normal', 'down', 'degraded', 'healthy', 'partsIf'],
+    parse: parseRule,
+    expected: 'a rule such as "Ready=False" or "status.phase!=Running for 15m"',
+  },
+  { fields: ['needs', 'produces', 'parts'], parse: parseLink, expected: 'a link such as "Secret spec.secretName"' },
+] as const;
+
+/**
+ * Validates the rules and links of sheets that match the schema.
+ *
+ * @throws KubefaultError with the position of the first invalid text.
+ */
+export function validateSheets(file: PlacedFile, sheets: readonly Sheet[]): void {
+  for (const [i, sheet] of sheets.entries())
+    for (const { fields, parse, expected } of languages)
+      for (const field of fields) {
+        const invalid = (sheet[field] ?? []).findIndex(text => parse(text) === undefined);
+        if (invalid < 0) continue;
+        const path = ['customResources', i, field, invalid];
+        const reason = `${path.join('.')} must be ${expected}, found ${JSON.stringify(sheet[field]?.[invalid])}`;
+        throw failure('ERR_CONFIG_INVALID', { place: file.place(path, 'value'), reason });
+      }
+}

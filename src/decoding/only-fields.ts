@@ -18,7 +18,7 @@ export function withOnlyFields(object: Json, paths: Paths): Json {
 }
 
 function reduced(value: unknown, paths: Paths): unknown {
-  if (value === null || value instanceof Hidden) return value;
+  if (value === null || value === undefined || value instanceof Hidden) return value;
   if (typeof value !== 'object') return paths.some(path => path.length === 0) ? value : new Hidden('dropped');
   if (Array.isArray(value)) return value.map(item => reduced(item, paths));
   return Object.fromEntries(

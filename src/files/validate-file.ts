@@ -1,17 +1,8 @@
 import { Ajv2020, type ErrorObject } from 'ajv/dist/2020.js';
 import { failure } from '../errors.ts';
-import { parseLink } from '../sdk/custom-resources/links.ts';
-import { parseRule } from '../sdk/custom-resources/rule.ts';
 import { parseDuration } from '../text/duration.ts';
 import { nearest } from '../text/nearest.ts';
 import type { PlacedFile } from './placed-file.ts';
-
-/** The formats of texts in schemas. `parse` returns undefined for an invalid text. */
-const formats: Readonly<Record<string, { readonly parse: (text: string) => unknown; readonly examples: string }>> = {
-  duration: { parse: parseDuration, examples: '"90s" or "1h30m"' },
-  rule: { parse: parseRule, examples: '"Ready=False" or "status.phase!=Running for 15m"' },
-  link: { parse: parseLink, examples: '"Secret spec.secretName"' },
-};
 
 /**
  * Validates a file by a JSON Schema. `what` names the file in messages, such as "the configuration".
@@ -22,8 +13,7 @@ export function validateFile(file: PlacedFile, schema: object, what: string): vo
   // The schema contains options of plugins. If a plugin uses an unknown keyword, `compile` throws, and its author
   // notices.
   const ajv = new Ajv2020({ allErrors: true, verbose: true });
-  for (const [name, { parse }] of Object.entries(formats))
-    ajv.addFormat(name, { type: 'string', validate: (text: string) => parse(text) !== undefined });
+  ajv.addFormat('duration', { type: 'string', validate: (text: string) => parseDuration(text) !== undefined });
   const validate = ajv.compile(schema);
   if (validate(file.content)) return;
   const [error] = (validate.errors ?? []).toSorted((a, b) => usefulness(b) - usefulness(a));
@@ -82,9 +72,7 @@ function placeAndReason(
       );
     }
     case 'format':
-      return atValue(
-        `${at} must be a ${String(params['format'])} such as ${formats[String(params['format'])]?.examples}, found ${found}`,
-      );
+      return atValue(`${at} must be a ${String(params['format'])} such as "90s" or "1h30m", found ${found}`);
     case 'type':
       return atValue(`${at} must be of type ${String(params['type'])}, found ${found.slice(0, 60)}`);
     case 'pattern':

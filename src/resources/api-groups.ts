@@ -26,3 +26,7 @@ export function withGroup(ref: Ref, object: TypedObject): Ref {
   const group = customGroupOf(named?.apiVersion);
   return group === undefined ? ref : { ...ref, group };
 }
+
+/** Is this the id of a custom resource, such as `cert-manager.io/v1/Certificate`? */
+export const isCustomId = (id: string): boolean =>
+  /^[^/ ]+\/[^/ ]+\/[A-Z]\w*$/.test(id) && customGroupOf(id) !== undefined;

@@ -1,6 +1,6 @@
 import type { FamilyMembers } from '../evidence/evidence-reader.ts';
 import { type Collected, Table } from '../evidence/table.ts';
-import { customGroupOf } from '../resources/api-groups.ts';
+import { isCustomId } from '../resources/api-groups.ts';
 import type { CustomResourceDefinition } from '../resources/index.ts';
 import { type AnyResource, groupOf, kindOf } from '../resources/resource.ts';
 import { type CustomKind, customResource } from '../sdk/custom-resources/resources.ts';
@@ -102,7 +102,3 @@ export function knownResources({ families, sheets }: CustomKindsPlan): readonly 
       return customResource({ ...kind, namespaced: !sheet?.clusterScoped }, sheet);
     });
 }
-
-/** Is this the id of a custom resource, such as `cert-manager.io/v1/Certificate`? */
-export const isCustomId = (id: string): boolean =>
-  /^[^/ ]+\/[^/ ]+\/[A-Z]\w*$/.test(id) && customGroupOf(id) !== undefined;

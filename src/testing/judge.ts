@@ -78,7 +78,7 @@ export function examine(
     resource => new Table(change(collectOrGap(objects, resource, keeps))),
   );
   const members = [...membersOf(installed, definitions, plan)].map(
-    ([id, { others, resources: some }]) => [id, { others: new Table(change({ ...others })), resources: some }] as const,
+    ([id, { others, resources: some }]) => [id, { others: new Table(change(others)), resources: some }] as const,
   );
   const documents = new DocumentTable();
   const examineOptions = {

@@ -1,10 +1,10 @@
 import { ok } from 'node:assert/strict';
 import type { AnyDocument } from '../documents/document.ts';
+import { isCustomId } from '../resources/api-groups.ts';
 import { type AnyResource, kindOf } from '../resources/resource.ts';
 import { formatRef } from '../resources/to-ref.ts';
 import { gapReasons } from '../results/gap.ts';
 import type { CheckResult, Verdict } from '../results/result.ts';
-import { isCustomId } from '../runner/custom-kinds.ts';
 import { documentsOf, readsOf, subjectsOf } from '../runner/plan.ts';
 import { runInSandbox } from '../runner/sandbox.ts';
 import type { AnyCheck } from '../sdk/check.ts';

@@ -2,6 +2,8 @@ import picomatch from 'picomatch';
 import { failure } from '../errors.ts';
 import { isData, type PlacedFile, readPlacedFile } from '../files/placed-file.ts';
 import { validateFile } from '../files/validate-file.ts';
+import { isCustomId } from '../resources/api-groups.ts';
+import { type AnyResource, CustomResourceDefinition } from '../resources/index.ts';
 import type { Waiver, WaiverEntry } from '../results/waiver.ts';
 import type { AnyCheck } from '../sdk/check.ts';
 import { nearest } from '../text/nearest.ts';
@@ -71,7 +73,7 @@ function resolve(file: PlacedFile, entry: WaiverEntry, index: number, checks: Ch
     throw refused('of', 'selects a gap, and "on" selects an undecided object: write two waivers');
   const reads = [...new Set(matchingChecks.flatMap(evidenceOf))].toSorted();
   const waiver = { ...entry, checks: ids, place: file.place(['waivers', index], 'value') };
-  const isOfFamily = reads.some(id => id.startsWith('*/')) && /^[^/]+\.[^/]+\/\w+\/[A-Z]\w*$/.test(of ?? '');
+  const isOfFamily = of !== undefined && isCustomId(of) && reads.some(id => id.startsWith('*/'));
   if (of === undefined || reads.includes(of) || isOfFamily) return waiver;
   if (!ids.some(id => formerReads[id]?.includes(of))) throw refused('of', `must be one of ${reads.join(', ')}`, reads);
   return { ...waiver, note: `${check} no longer needs ${of}, so this waiver covers nothing and can be removed` };
@@ -79,7 +81,9 @@ function resolve(file: PlacedFile, entry: WaiverEntry, index: number, checks: Ch
 
 /** The resources and documents that can have gaps for this check. */
 const evidenceOf = ({ subject, reads, documents }: AnyCheck): readonly string[] =>
-  [subject, reads ?? [], documents ?? []].flat().map(({ id }: { readonly id: string }) => id);
+  [subject, reads ?? [], documents ?? []]
+    .flat()
+    .flatMap(({ id, family }: AnyResource) => (family ? [id, CustomResourceDefinition.id] : id));
 
 /** Evidence that a released version of a check needed. Waivers that name this evidence under `of` must still load. */
 const formerReads: Readonly<Record<string, readonly string[]>> = {
@@ -97,6 +101,13 @@ const formerReads: Readonly<Record<string, readonly string[]>> = {
   'storage/csi-driver-not-registered': ['apps/v1/DaemonSet'],
   'storage/mount-failed': ['v1/PersistentVolumeClaim', 'storage.k8s.io/v1/VolumeAttachment'],
   'workload/container-creating-stuck': ['v1/PersistentVolumeClaim', 'storage.k8s.io/v1/VolumeAttachment'],
+  'workload/custom-resource-not-ready': [
+    'argoproj.io/v1alpha1/Application',
+    'cert-manager.io/v1/Certificate',
+    'gateway.networking.k8s.io/v1/Gateway',
+    'helm.toolkit.fluxcd.io/v2/HelmRelease',
+    'kustomize.toolkit.fluxcd.io/v1/Kustomization',
+  ],
   'workload/init-container-blocking': ['v1/Service'],
   'workload/readiness-failing': ['v1/Service'],
   'workload/replica-creation-blocked': [

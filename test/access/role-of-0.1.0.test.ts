@@ -26,7 +26,10 @@ t.test('with the role of an earlier version, no new check blocks because of a mi
     needs(check).every(capability => allowedByDefault.includes(capability)),
   );
   const lacking = byDefault.flatMap(([id, check]) => {
-    const names = readsOf(check).map(resource => [resource.plural, groupOf(resource)].filter(Boolean).join('.'));
+    // A refused custom kind does not block: see test/custom-resources.
+    const names = readsOf(check)
+      .filter(({ family }) => !family)
+      .map(resource => [resource.plural, groupOf(resource)].filter(Boolean).join('.'));
     const missing = names.filter(name => !known.has(name));
     return missing.length > 0 && reaches(worstOf(check), 'high') ? [`${id} reads ${missing.join(', ')}`] : [];
   });

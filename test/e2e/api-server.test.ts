@@ -215,7 +215,6 @@ async function suite(): Promise<void> {
       'maintenance/minor-version-skipped',
       'network/gateway-route-not-accepted',
       'node/expected-node-missing',
-      'workload/custom-resource-not-ready',
     ]);
     const addOns = /^(argoproj|autoscaling\.k8s|cert-manager|crd|gateway|helm|kustomize|metrics)\./;
     for (const { resource, gaps } of result.ledger)

@@ -27,7 +27,7 @@ export default defineCheck({
   messages: {
     notReady: { text: 'is not ready: {problem}', severity: 'high' },
     degraded: 'has a problem: {problem}',
-    progressing: { text: 'is not ready yet: {problem}', severity: 'low' },
+    progressing: { text: 'is in progress: {problem}', severity: 'low' },
     ignored: {
       text: 'has no status, because no controller has reconciled it',
       repair: 'Start or repair the controller for {kind} objects.',

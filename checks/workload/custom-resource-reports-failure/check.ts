@@ -23,8 +23,7 @@ export default defineCheck({
   severity: 'medium',
   profile: 'workloads',
   addedIn: '0.2.0',
-  reference:
-    'https://github.com/kubernetes/community/blob/master/contributors/devel/sig-architecture/api-conventions.md#typical-status-properties',
+  reference: 'https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/custom-resources/',
   subject: CustomResource,
   ignores: ['being-deleted'],
   ...ofCustomObjects,

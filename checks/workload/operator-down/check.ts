@@ -25,7 +25,7 @@ import {
 
 export default defineCheck({
   version: 1,
-  title: 'The operator of every custom object has a Ready Pod',
+  title: 'Every operator of custom objects has a Ready Pod',
   severity: 'medium',
   profile: 'workloads',
   addedIn: '0.2.0',

@@ -7,6 +7,10 @@ export type Operator = Deployment | StatefulSet | DaemonSet;
 /** Charts put the name of a release before the name of a workload. These labels keep the plain name. */
 const nameLabels = ['app.kubernetes.io/name', 'app', 'name'];
 
+/** Some charts give these labels to other components too. Such a component stays Ready while the operator is down. */
+const otherComponent =
+  /(?:^|-)(?:cainjector|dashboard|metrics|metrics-apiserver|node-agent|rbac-manager|restic|ui|webhooks?)$/;
+
 /** A fact for `derive`: the workloads by each of their names. */
 export function workloadsByName({
   list,
@@ -14,7 +18,8 @@ export function workloadsByName({
   const named = kindsOfOperators.flatMap(resource =>
     list(resource).flatMap(workload => {
       const { name, labels = {} } = workload.metadata;
-      return [...new Set([name, ...nameLabels.flatMap(label => labels[label] ?? [])])].map(each => ({
+      const byLabel = otherComponent.test(name) ? [] : nameLabels.flatMap(label => labels[label] ?? []);
+      return [...new Set([name, ...byLabel])].map(each => ({
         name: each,
         workload,
       }));

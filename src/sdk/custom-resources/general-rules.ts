@@ -1,14 +1,14 @@
 import {
   type CustomObject,
   conditionsIn,
-  type Field,
-  type Fields,
   hasFields,
   itemsOf,
   kept,
   keptKeys,
   messageKeys,
   reasonKeys,
+  type StatusField,
+  type StatusPart,
   scalarText,
   timeKeys,
 } from './fields.ts';
@@ -59,7 +59,7 @@ const mainTypes =
   /^(?:Ready|Available|Healthy|Synced|Accepted|Admitted|Programmed|Reconciled|ResolvedRefs|Valid|Succeeded)$/i;
 
 /** Is this condition a problem? If the object is Ready, its minor conditions may be False. */
-function isFailing({ value, holder }: Field, isReady: boolean): boolean {
+function isFailing({ value, holder }: StatusField, isReady: boolean): boolean {
   const type = scalarText(holder['type']);
   const reason = scalarText(holder['reason']);
   const lastWord = wordsOf(type).at(-1) ?? '';
@@ -85,19 +85,19 @@ const isState = (key: string, value: unknown): boolean =>
   stateKey.test(key) && typeof value === 'string' && value.length <= longestState;
 
 /** The objects one level below the status, also those in lists: `ceph`, `parents[0]`. */
-const partsOf = (status: Fields): readonly Field[] =>
+const partsOf = (status: StatusPart): readonly StatusField[] =>
   keptKeys(status)
     .filter(key => !pastKey.test(key))
     .map(key => ({ name: `status.${key}`, value: status[key], holder: status }))
     .flatMap(field => (Array.isArray(field.value) ? itemsOf(field) : [field]))
     .filter(({ value }) => hasFields(value));
 
-const fieldsIn = (holder: unknown, place: string, keys: RegExp): readonly Field[] =>
+const fieldsIn = (holder: unknown, place: string, keys: RegExp): readonly StatusField[] =>
   keptKeys(holder)
     .filter(key => keys.test(key))
-    .map(key => ({ name: `${place}.${key}`, value: kept(holder, key), holder: holder as Fields }));
+    .map(key => ({ name: `${place}.${key}`, value: kept(holder, key), holder: holder as StatusPart }));
 
-const statesIn = (holder: unknown, place: string): readonly Field[] =>
+const statesIn = (holder: unknown, place: string): readonly StatusField[] =>
   fieldsIn(holder, place, stateKey).filter(({ value }) => isState('state', value));
 
 const pauseKey = /^(?:suspend|suspended|pause|paused|hibernate|hibernated|stopped)$/;
@@ -118,7 +118,7 @@ function isPaused({ metadata, spec, status }: CustomObject): boolean {
 }
 
 /** What the general rules say about an object. `not-understood` is never a pass. */
-export type GeneralHealth = 'paused' | 'healthy' | 'no-status' | 'not-understood' | Field;
+export type GeneralHealth = 'paused' | 'healthy' | 'no-status' | 'not-understood' | StatusField;
 
 /** Examines a status of any form. The result is the first field that reports a failure, if there is such a field. */
 export function generalHealthOf(object: CustomObject): GeneralHealth {
@@ -152,17 +152,20 @@ export function generalHealthOf(object: CustomObject): GeneralHealth {
   return isGood ? 'healthy' : 'not-understood';
 }
 
-const isTrue = (conditions: readonly Field[], type: RegExp): boolean =>
+const isTrue = (conditions: readonly StatusField[], type: RegExp): boolean =>
   conditions.some(({ holder, value }) => type.test(scalarText(holder['type'])) && value === 'True');
 
 /** The failing condition that tells most. A condition with a message is better than one without. */
-function failingIn(conditions: readonly Field[], isReady: boolean): Field | undefined {
+function failingIn(conditions: readonly StatusField[], isReady: boolean): StatusField | undefined {
   const failing = conditions.filter(condition => isFailing(condition, isReady));
   return failing.find(({ holder }) => Object.hasOwn(holder, 'message')) ?? failing[0];
 }
 
 /** Controllers of the Gateway API leave the conditions of old generations in the status. */
-function failureInPart({ name, value }: Field, { metadata: { generation = 0 } }: CustomObject): Field | undefined {
+function failureInPart(
+  { name, value }: StatusField,
+  { metadata: { generation = 0 } }: CustomObject,
+): StatusField | undefined {
   const current = conditionsIn(value, `${name} `).filter(
     ({ holder }) => !(Number(holder['observedGeneration']) < generation),
   );
@@ -170,7 +173,7 @@ function failureInPart({ name, value }: Field, { metadata: { generation = 0 } }:
 }
 
 /** Finds a failure that neither a condition nor a state reports: an error, `ready: false`, or no ready replica. */
-function failureBeside({ spec, status }: CustomObject, flags: readonly Field[]): Field | undefined {
+function failureBeside({ spec, status }: CustomObject, flags: readonly StatusField[]): StatusField | undefined {
   const wantsPods = Number(kept(spec, 'replicas') ?? kept(status, 'desiredNumberScheduled')) > 0;
   return (
     fieldsIn(status, 'status', errorKey).find(({ value }) =>
@@ -211,6 +214,8 @@ export function pathsOfGeneralRules({ metadata, spec, status }: CustomObject): r
       'status',
       key,
     ]),
+    ['spec'],
+    ['status'],
     ['status', 'error', 'message'],
     ...pathsIn(status, ['status']),
     ...keptKeys(status)

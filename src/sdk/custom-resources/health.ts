@@ -2,11 +2,11 @@ import { lastManaged, lastWritten, latest } from '../time.ts';
 import {
   type CustomObject,
   conditionsIn,
-  type Field,
   fieldsAt,
   formatField,
   hasFields,
   kept,
+  type StatusField,
   scalarText,
   timeBeside,
 } from './fields.ts';
@@ -22,7 +22,7 @@ export interface StatusProblem {
 }
 
 /** Describes the fields that show a problem. The first field dates the problem. */
-export function problemIn(object: CustomObject, fields: readonly Field[], passed?: string): StatusProblem {
+export function problemIn(object: CustomObject, fields: readonly StatusField[], passed?: string): StatusProblem {
   const { metadata, status } = object;
   // The text of a condition has its reason already.
   const shown = fields.filter(

@@ -61,11 +61,14 @@ export function* linkedBy(
   }
 }
 
-/** Reads a name, a reference, or an id of the inventory of Flux such as `shop_cart_apps_Deployment`. */
+/** Reads a name, `namespace/name`, a reference, or an id of the inventory of Flux such as `shop_cart_apps_Deployment`. */
 function referenceIn(value: unknown): Ref {
   if (!hasFields(value)) {
-    const [, namespace, name = scalarText(value), group, kind = ''] =
-      /^([^_]*)_(.+)_([^_]*)_([A-Z]\w*)$/.exec(scalarText(value)) ?? [];
+    const text = scalarText(value);
+    const parts =
+      /^(?<namespace>[^_]*)_(?<name>.+)_(?<group>[^_]*)_(?<kind>[A-Z]\w*)$/.exec(text) ??
+      /^(?<namespace>.+)\/(?<name>.+)$/.exec(text);
+    const { namespace, name = text, group = '', kind = '' } = parts?.groups ?? {};
     return { kind, namespace, name, group: customGroupOf(`${group}/`) };
   }
   const [name = '', namespace, kind = '', group, apiGroup, apiVersion] = referenceKeys.map(key =>

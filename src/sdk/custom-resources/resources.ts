@@ -86,7 +86,9 @@ function pathsOfSheet(sheet: BuiltinSheet): readonly (readonly string[])[] {
   } = sheet;
   const ofRules = [...normal, ...down, ...degraded, ...healthy, ...partsIf].flatMap(pathsOfRule).map(stepsOf);
   const others = [...[...needs, ...produces, ...parts].flatMap(pathsOfLink), ...pathsOfNodeTemplate(sheet)];
-  return [...ofRules.flatMap(withReasons), ...others.map(stepsOf)].map(path => path.filter(step => step !== '[]'));
+  return [...ofRules.flatMap(withReasons), ...others.map(stepsOf)].map(path =>
+    path.filter(step => !/^(?:\[\]|\d+)$/.test(step)),
+  );
 }
 
 /** A finding quotes the reason, the message and the time beside a field of the status. */

@@ -1,6 +1,6 @@
 import { parseDuration } from '../../text/duration.ts';
 import { shifted } from '../time.ts';
-import { type CustomObject, type Field, fieldsAt, isTimestamp, scalarText } from './fields.ts';
+import { type CustomObject, fieldsAt, isTimestamp, type StatusField, scalarText } from './fields.ts';
 
 /** One comparison of a rule: `Ready=False`, `!status.artifact`, `status.notAfter<now`. */
 interface Term {
@@ -18,7 +18,7 @@ export interface SheetRule {
 }
 
 /** Matches the path of a field. The path of a condition begins with its type. */
-export const pathPattern = String.raw`(?:[A-Z]\w*|apiVersion|metadata|spec|status)(?:\.[\w-]+|\[\]|\["[^"]+"\])*`;
+export const pathPattern = String.raw`(?:[A-Z]\w*|apiVersion|metadata|spec|status)(?:\.[\w-]+|\.\*|\[\d*\]|\["[^"]+"\])*`;
 const termPattern = new RegExp(
   `^(?:!(?<unset>${pathPattern})|(?<path>${pathPattern})(?: ?(?<operator>!?=|<) ?(?<operand>[^= ].*))?)$`,
 );
@@ -42,7 +42,9 @@ function parse(text: string): SheetRule | undefined {
       operator = unset ? 'unset' : 'set',
       operand = '',
     } = termPattern.exec(term)?.groups ?? {};
-    const isValid = path !== undefined && (operator !== '<' || limitPattern.test(operand));
+    // A value can have spaces. These signs show that the writer meant no value.
+    const isValue = !/[=<>]| (?:for|or) /.test(operand);
+    const isValid = path !== undefined && (operator === '<' ? limitPattern.test(operand) : isValue);
     return isValid ? { path, operator: operator as Term['operator'], operand } : undefined;
   });
   if (terms.includes(undefined) || (duration !== undefined && deadline === undefined)) return undefined;
@@ -62,7 +64,7 @@ export type IsOlder = (timestamp: string, than: number) => boolean;
 export interface RuleMatch {
   readonly rule: string;
   /** The fields that the terms have matched, in the order of the terms. */
-  readonly fields: readonly Field[];
+  readonly fields: readonly StatusField[];
   /** When a time in the object has passed, for a rule that compares with `now`. */
   readonly passed: string | undefined;
   readonly deadline: number | undefined;
@@ -71,7 +73,7 @@ export interface RuleMatch {
 /** Undefined: the object does not match the rule. */
 export function matchRule(rule: string, object: CustomObject, older: IsOlder): RuleMatch | undefined {
   const { terms = [], deadline } = parseRule(rule) ?? {};
-  const fields: Field[] = [];
+  const fields: StatusField[] = [];
   let passed: string | undefined;
   for (const term of terms) {
     const field = fieldsAt(object, term.path).find(found => matchesTerm(term, found.value, object, older));
@@ -92,7 +94,8 @@ function matchesTerm(term: Term, value: unknown, object: CustomObject, older: Is
   const { operator, operand } = term;
   const text = scalarText(value);
   if (operator === 'set' || operator === 'unset') return isSet(value);
-  if (operator !== '<') return text !== '' && patternOf(operand).test(text) === (operator === '=');
+  if (operator === '=') return typeof value !== 'object' && patternOf(operand).test(text);
+  if (operator === '!=') return text !== '' && !patternOf(operand).test(text);
   const ahead = aheadOf(term);
   if (ahead !== undefined) return isTimestamp(text) && older(shifted(text, -ahead), 0);
   const limit = /^\d/.test(operand) ? operand : scalarText(fieldsAt(object, operand)[0]?.value);

@@ -28,7 +28,7 @@ export function pastRun(
   }: { readonly list: (kind: SameKind, where: Where) => readonly CustomObject[]; readonly older: IsOlder },
 ): string | undefined {
   const { namespace, creationTimestamp: created } = object.metadata;
-  if (!kindOfRun.test(object.kind) || /^Scheduled/.test(object.kind) || created === undefined) return undefined;
+  if (!kindOfRun.test(object.kind) || object.kind.startsWith('Scheduled') || created === undefined) return undefined;
   const series = seriesOf(object);
   if (series === undefined)
     return failedAt && older(failedAt, week) ? 'is a single run that failed over a week ago' : undefined;

@@ -57,3 +57,8 @@
   type: cluster.x-k8s.io/v1beta2/MachineHealthCheck
   is: degraded
   status: { conditions: [{ type: RemediationAllowed, status: 'False', reason: TooManyUnhealthy }] }
+- when: its annotation for a pause is empty
+  type: cluster.x-k8s.io/v1beta1/Machine
+  is: normal
+  metadata: { annotations: { cluster.x-k8s.io/paused: '' } }
+  status: { phase: Failed }

@@ -48,3 +48,15 @@
   type: fluxcd.controlplane.io/v1/FluxInstance
   is: normal
   metadata: { annotations: { fluxcd.controlplane.io/reconcile: disabled } }
+- when: it tries again after a failed health check
+  type: kustomize.toolkit.fluxcd.io/v1/Kustomization
+  age: 3
+  is: down
+  status: { history: [{ lastReconciledStatus: HealthCheckFailed }], conditions: [{ type: Ready, status: Unknown, reason: Progressing }] }
+- when: it reconciles after a failure that is mended
+  type: kustomize.toolkit.fluxcd.io/v1/Kustomization
+  age: 3
+  is: progressing
+  status:
+    history: [{ lastReconciledStatus: ReconciliationSucceeded }, { lastReconciledStatus: HealthCheckFailed }]
+    conditions: [{ type: Ready, status: Unknown, reason: Progressing }]

@@ -48,3 +48,10 @@
   links: [Secret shop/s3]
   spec: { backupTargetURL: 's3://backups@eu-west-1/', credentialSecret: s3 }
   status: { available: false, conditions: [{ type: Unavailable, status: 'True' }] }
+- when: one of its disks has failed
+  type: longhorn.io/v1beta2/Node
+  is: degraded
+  says: status.diskStatus.second Ready is False
+  status:
+    conditions: [{ type: Ready, status: 'True' }]
+    diskStatus: { first: { conditions: [{ type: Ready, status: 'True' }] }, second: { conditions: [{ type: Ready, status: 'False' }] } }

@@ -170,6 +170,12 @@
   verbs:
     - list
 - apiGroups:
+    - eks.amazonaws.com
+  resources:
+    - nodeclasses
+  verbs:
+    - list
+- apiGroups:
     - elasticsearch.k8s.elastic.co
   resources:
     - elasticsearches
@@ -186,12 +192,22 @@
   verbs:
     - list
 - apiGroups:
+    - fluxcd.controlplane.io
+  resources:
+    - fluxinstances
+    - resourcesetinputproviders
+    - resourcesets
+  verbs:
+    - list
+- apiGroups:
     - gateway.networking.k8s.io
   resources:
+    - backendtlspolicies
     - gatewayclasses
     - gateways
     - grpcroutes
     - httproutes
+    - listenersets
     - tcproutes
     - tlsroutes
     - udproutes
@@ -335,8 +351,22 @@
     - configurations
     - functionrevisions
     - functions
+    - locks
     - providerrevisions
     - providers
+  verbs:
+    - list
+- apiGroups:
+    - policies.kyverno.io
+  resources:
+    - generatingpolicies
+    - imagevalidatingpolicies
+    - mutatingpolicies
+    - namespacedgeneratingpolicies
+    - namespacedimagevalidatingpolicies
+    - namespacedmutatingpolicies
+    - namespacedvalidatingpolicies
+    - validatingpolicies
   verbs:
     - list
 - apiGroups:
@@ -350,7 +380,11 @@
   resources:
     - backups
     - clusters
+    - databases
+    - poolers
+    - publications
     - scheduledbackups
+    - subscriptions
   verbs:
     - list
 - apiGroups:
@@ -396,6 +430,7 @@
 - apiGroups:
     - velero.io
   resources:
+    - backuprepositories
     - backups
     - backupstoragelocations
     - restores

@@ -36,7 +36,8 @@ export const flux: AddOn = {
       group: 'kustomize.toolkit.fluxcd.io',
       kind: 'Kustomization',
       addedIn: '0.1.1',
-      down: failing,
+      // Each attempt sets Ready back to Unknown. The newest entry of the history keeps the last result.
+      down: [...failing, 'Ready=Unknown and status.history[0].lastReconciledStatus=*Failed'],
       deploys: true,
       needs: ['GitRepository spec.sourceRef', 'Kustomization spec.dependsOn[]'],
       parts: ['Deployment status.inventory.entries[].id'],

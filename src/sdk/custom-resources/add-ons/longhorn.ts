@@ -26,11 +26,11 @@ export const longhorn: AddOn = {
     {
       ...common,
       kind: 'Node',
-      degraded: ['Ready=False', 'MountPropagation=False'],
+      degraded: ['Ready=False', 'MountPropagation=False', 'status.diskStatus.*.conditions.Ready=False'],
       healthy: ['Ready=True'],
       needs: ['Node metadata.name'],
       repair:
-        'Correct what the condition reports: start the Node or its Pod of longhorn-manager, or enable mount propagation.',
+        'Correct what the condition reports: start the Node or its Pod of longhorn-manager, mount the disk, or enable mount propagation.',
     },
     {
       ...common,
