@@ -16,3 +16,16 @@ export async function setEtcdQuota(cluster: BrokenCluster, quota: number | undef
   await whileStopped(cluster, ['etcd'], `sed -i '${edit}' ${manifest}`);
   await renewLeaders(cluster);
 }
+
+/** Creates and deletes 30 MB of ConfigMaps. The file of etcd stays as large. */
+export async function fillEtcd({ kubectl }: BrokenCluster): Promise<void> {
+  const inDefault = ['--namespace', 'default'];
+  const items = Array.from({ length: 30 }, (_, i) => ({
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: `large-${i}`, labels: { lab: 'large' } },
+    data: { text: 'x'.repeat(1_000_000) },
+  }));
+  await kubectl([...inDefault, 'create', '-f', '-'], JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
+  await kubectl([...inDefault, 'delete', 'configmaps', '-l', 'lab=large', '--wait=false']);
+}

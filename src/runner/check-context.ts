@@ -11,14 +11,30 @@ import { Misuse, type Subject, Undecided } from './subject.ts';
  * Creates the second argument of `examine`: see `Context` of the SDK. One context serves all subjects, because a large
  * cluster has millions of examinations. `current` returns the subject that is being examined.
  */
-export const contextOf = (
+export function contextOf(
   reader: object,
   reads: ExaminationReads,
   findings: FindingBuilder,
   { namespaces, options, settings }: ExamineOptions,
   current: () => Subject,
-): object =>
-  Object.freeze({
+): object {
+  function older(timestamp: string, than: string | number): boolean {
+    const limit = typeof than === 'number' ? than : parseDuration(than);
+    if (limit === undefined || Number.isNaN(limit))
+      throw new Misuse(`older() needs a duration such as "90s", found ${than}`);
+    const { now } = reads;
+    const answer = isOlder(timestamp, limit, now);
+    if (answer !== undefined) return answer;
+    const reachesLimit = Date.parse(timestamp) + limit;
+    const reason = Number.isNaN(reachesLimit)
+      ? 'a timestamp is not RFC 3339'
+      : 'an age is too close to its threshold to decide. For a recording, set its exact time with --captured-at';
+    // If the time is known, the age passed its limit while the evidence was read. Another look can decide.
+    current().noteUndecided(reason, Number.isFinite(now.to - now.from) ? reachesLimit : undefined);
+    throw new Undecided(reason);
+  }
+
+  return Object.freeze({
     ...reader,
     options,
     settings,
@@ -49,19 +65,11 @@ export const contextOf = (
       current().noteUndecided(reason, when && Date.parse(when.since) + findings.graceOf(when.grace));
     },
 
-    older(timestamp: string, than: string | number): boolean {
-      const limit = typeof than === 'number' ? than : parseDuration(than);
-      if (limit === undefined || Number.isNaN(limit))
-        throw new Misuse(`older() needs a duration such as "90s", found ${than}`);
-      const { now } = reads;
-      const answer = isOlder(timestamp, limit, now);
-      if (answer !== undefined) return answer;
-      const reachesLimit = Date.parse(timestamp) + limit;
-      const reason = Number.isNaN(reachesLimit)
-        ? 'a timestamp is not RFC 3339'
-        : 'an age is too close to its threshold to decide. For a recording, set its exact time with --captured-at';
-      // If the time is known, the age passed its limit while the evidence was read. Another look can decide.
-      current().noteUndecided(reason, Number.isFinite(now.to - now.from) ? reachesLimit : undefined);
-      throw new Undecided(reason);
+    older,
+
+    hasLasted(since: string | undefined, grace: AnyCircumstances['grace']): boolean {
+      const limit = findings.effectiveGrace(grace);
+      return limit === 0 || (since !== undefined && older(since, limit));
     },
   });
+}

@@ -73,7 +73,7 @@ export class FindingBuilder {
       key: at.key,
       since: Object.hasOwn(at, 'since') ? at.since : this.#sinceOf(subject),
       recurs: at.recurs === true,
-      grace: this.graceOf(configuredGrace(this.#check, this.#options.options) ?? at.grace),
+      grace: this.effectiveGrace(at.grace),
       state: 'unsettled',
       settles: undefined,
       related: typeof at.related === 'function' ? [] : (at.related ?? []),
@@ -115,6 +115,11 @@ export class FindingBuilder {
     const unknown = notCausedBy.find(id => !Object.hasOwn(this.#check.causedBy ?? {}, id));
     if (unknown !== undefined) throw new Misuse(`notCausedBy names checks of causedBy, found "${unknown}"`);
     return notCausedBy;
+  }
+
+  /** Like `graceOf`, but the option `grace` of the check replaces the grace of the report. */
+  effectiveGrace(ofReport: AnyCircumstances['grace']): number {
+    return this.graceOf(configuredGrace(this.#check, this.#options.options) ?? ofReport);
   }
 
   /** The grace of a report in milliseconds. If the report has none, the grace of the check counts. */

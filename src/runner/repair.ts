@@ -15,7 +15,7 @@ import {
   ReplicaSet,
   StatefulSet,
 } from '../resources/index.ts';
-import { toRef } from '../resources/to-ref.ts';
+import { formatRef, toRef } from '../resources/to-ref.ts';
 import type { Cause } from '../results/cause.ts';
 import type { CheckResult, Finding } from '../results/result.ts';
 import type { Repair } from '../sdk/commands.ts';
@@ -84,11 +84,29 @@ export async function withRepairs(
   };
   const now = Math.max(...tables.map(({ at }) => at.from).filter(Number.isFinite));
 
+  const causeOf = new Map(
+    causes.flatMap(({ explains }) => explains.map(({ finding, by }) => [finding, groups.get(by)] as const)),
+  );
+  const supplied = new Map(
+    [...groups.values()].map(group => [
+      group,
+      new Set(group.members.flatMap(({ supplies }) => supplies.map(formatRef))),
+    ]),
+  );
+
   function repaired(finding: Finding): Finding {
     const members = groups.get(finding.id)?.members ?? [];
     const example = exampleOf(members);
     if (!example) return finding;
     const links = referencesOf(example.object, tableOf(example.on));
+    const { fix: _fix, look: _look, lookNode: _node, advice: _advice, repair: _repair, ...rest } = finding;
+    const cause = causeOf.get(finding.id);
+    // A Secret that is created by hand would keep its operator from creating the Secret.
+    if (cause && [example.on, ...finding.related, ...links].some(ref => supplied.get(cause)?.has(formatRef(ref))))
+      return {
+        ...rest,
+        ...remedyOf({ ...reportedRepair(example), commands: { advice: `Repair ${formatRef(cause.on)} first.` } }),
+      };
     const reported = reportedRepair(example);
     const problem: Symptom = {
       objects: [reported.object, ...finding.related, ...links].flatMap(ref => find(ref) ?? []),
@@ -104,7 +122,6 @@ export async function withRepairs(
     const target = commands?.fix?.object;
     const managed =
       commands?.fix?.node === undefined ? find(target && target.kind !== 'Pod' ? target : reported.object) : undefined;
-    const { fix: _fix, look: _look, lookNode: _node, advice: _advice, repair: _repair, ...rest } = finding;
     const remedy = remedyOf({ ...reported, commands, ownership: managed && ownershipOf(managed) }, connection);
     return { ...rest, ...(found && { change: found.change }), ...remedy };
   }

@@ -179,6 +179,8 @@ export interface Context<
    * only within limits. If these limits allow both answers, the examination of the subject ends as inconclusive.
    */
   older: (timestamp: string, than: Duration | number) => boolean;
+  /** Has a state lasted for its grace? Works like `older`, but `--grace` and the option `grace` of the check count. */
+  hasLasted: (since: string | undefined, grace: Duration | number) => boolean;
 }
 
 /** Reads the evidence that decides a check, and the evidence that only decorates its findings. */

@@ -29,7 +29,7 @@ for (const file of readdirSync(folder))
       const namespace = sheet.clusterScoped ? undefined : 'shop';
       const raw = { metadata: { name: 'cart', namespace, generation: 1, managedFields, ...metadata }, ...fields };
       const object = decode(customResource({ group, version, kind, namespaced: !sheet.clusterScoped }, sheet), raw);
-      const health = sheetHealthOf(object, sheet, older);
+      const health = sheetHealthOf(object, sheet, { older, hasLasted: (since = '', grace) => older(since, grace) });
       t.equal(health.state, is, `${kind}: ${when}`);
       if (says) t.match('text' in health && health.text, says, `${kind}: ${when}: text`);
       const linked = [sheet.needs, sheet.produces, sheet.parts].flatMap(some => [...linkedBy(some, object)]);

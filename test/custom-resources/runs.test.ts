@@ -98,7 +98,7 @@ const externalSecret = (name: string) =>
   });
 
 t.test('a secret store explains its ExternalSecrets and their Pods, and no other Pod', async t => {
-  const { trees } = await examine([
+  const { trees, findings } = await examine([
     store,
     externalSecret('shop/db'),
     withoutSecret('shop/web', 'db'),
@@ -106,6 +106,10 @@ t.test('a secret store explains its ExternalSecrets and their Pods, and no other
     withoutSecret('bank/web', 'db'),
   ]);
   t.same(trees, ['ClusterSecretStore cloud > ExternalSecret shop/db > Pod shop/web', 'Pod bank/web', 'Pod shop/cart']);
+  t.match(
+    findings.find(({ id }: any) => id.includes('Pod shop/web')),
+    { repair: 'Repair ExternalSecret shop/db first.', look: undefined },
+  );
 });
 
 t.test('a NodeClass explains only the Pods for which its NodePool could add a Node', async t => {
@@ -273,6 +277,13 @@ t.test(
     t.equal((await examine([rollout], { pin: '0.1.1' })).exit, 0);
   },
 );
+
+t.test('--grace also shortens the deadline of a rule', async t => {
+  const conditions = [condition('Ready', 'False', { lastTransitionTime: '2026-01-01T11:55:00Z' })];
+  const certificate = object('cert-manager.io/v1/Certificate', 'shop/tls', { status: { conditions } });
+  t.match(await examine([certificate]), { exit: 0, findings: [{ message: 'progressing', state: 'unsettled' }] });
+  t.match(await examine([certificate], { grace: 60_000 }), { exit: 1, findings: [{ message: 'notReady' }] });
+});
 
 t.test('an invalid rule is refused with its place', async t => {
   const config = join(t.testdir({}), 'kubefault.config.yaml');

@@ -45,10 +45,10 @@ export default defineCheck({
   },
   repair: 'Correct the problem that the conditions and the events of the object name.',
 
-  examine(object, { list, older, report, settings, skip }) {
+  examine(object, { hasLasted, list, older, report, settings, skip }) {
     const { kind, metadata } = object;
     const sheet = sheetOf(groupAndKindOf(object), settings.customResources);
-    const health = sheet && sheetHealthOf(object, sheet, older);
+    const health = sheet && sheetHealthOf(object, sheet, { older, hasLasted });
     if (!health || health.state === 'not-understood') return skip('has a status that its sheet does not describe');
     if (health.state === 'normal') return skip(`is in a state that is meant: ${health.rule}`);
     if (health.state === 'healthy' || health.state === 'not-failing') return;

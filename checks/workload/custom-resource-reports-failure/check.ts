@@ -32,9 +32,10 @@ export default defineCheck({
   repair:
     'Correct the problem that the status and the events of the object name. If this state is normal, say so in a sheet under customResources of the configuration.',
 
-  examine(object, { list, older, report, settings, skip }) {
+  examine(object, { hasLasted, list, older, report, settings, skip }) {
     const sheet = sheetOf(groupAndKindOf(object), settings.customResources);
-    const isLeftOpen = !sheet || ['not-understood', 'not-failing'].includes(sheetHealthOf(object, sheet, older).state);
+    const isLeftOpen =
+      !sheet || ['not-understood', 'not-failing'].includes(sheetHealthOf(object, sheet, { older, hasLasted }).state);
     if (!isLeftOpen) return skip('is examined by its sheet');
     const health = generalHealthOf(object);
     if (health === 'healthy') return;

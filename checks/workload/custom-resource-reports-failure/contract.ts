@@ -20,7 +20,7 @@ export default defineContract(check, {
       { on: 'Cluster shop/cart', message: 'fails', look: 'kubectl describe cluster.cache.example.com/cart -n shop' },
     ],
   },
-  notApplicable: ['na-paused', 'na-not-understood', 'na-with-sheet'],
+  notApplicable: ['na-paused', 'na-not-understood', 'na-with-sheet', 'na-step-of-run', 'na-old-single-run'],
   inconclusive: ['inconclusive-young'],
   healthyWithout: { '* status.**': 'an object that reports no failure is skipped' },
 });

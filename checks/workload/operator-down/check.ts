@@ -53,7 +53,7 @@ export default defineCheck({
     'workload/operator-down': 'related',
   },
 
-  examine(object, { derive, older, report, settings, skip }) {
+  examine(object, { derive, hasLasted, older, report, settings, skip }) {
     const sheet = sheetOf(groupAndKindOf(object), settings.customResources);
     const names = sheet?.operator ?? statusWritersOf(object);
     const operators = names.flatMap(name => derive(workloadsByName).get(name) ?? []);
@@ -61,7 +61,7 @@ export default defineCheck({
     if (!operator) return skip('has no known operator in the cluster');
     if (operators.some(hasReadyPod)) return;
     const observed = generationBehind(object);
-    const health = sheet && sheetHealthOf(object, sheet, older);
+    const health = sheet && sheetHealthOf(object, sheet, { older, hasLasted });
     const isStale =
       observed !== undefined || health?.state === 'no-status' || (health && 'isOverdue' in health && health.isOverdue);
     const on = toRef(operator);

@@ -1,5 +1,6 @@
 import { defineScenario } from 'kubefault/testing';
 import { recover, serverPod } from '../api-server-outage.ts';
+import { withoutOldRestarts } from '../old-restarts.ts';
 
 const pki = '/etc/kubernetes/pki';
 const client = `${pki}/apiserver-etcd-client`;
@@ -8,8 +9,8 @@ const client = `${pki}/apiserver-etcd-client`;
 const expire = `
 set -e
 cp -p ${client}.crt /var/tmp/client.crt
-openssl req -new -key ${client}.key -subj /CN=kube-apiserver-etcd-client |
-  openssl x509 -req -CA ${pki}/etcd/ca.crt -CAkey ${pki}/etcd/ca.key -set_serial 7 -days -1 -out ${client}.crt
+openssl req -new -key ${client}.key -subj /CN=kube-apiserver-etcd-client -addext extendedKeyUsage=clientAuth |
+  openssl x509 -req -copy_extensions copy -CA ${pki}/etcd/ca.crt -CAkey ${pki}/etcd/ca.key -set_serial 7 -days -1 -out ${client}.crt
 pkill -KILL -x kube-apiserver
 `;
 
@@ -21,6 +22,7 @@ export default defineScenario({
     'control-plane/static-pod-down': [{ on: 'Node <control-plane>', message: 'certificatesExpired' }],
     'control-plane/api-server-down': [{ on: serverPod, message: 'noEtcd' }],
   },
+  options: withoutOldRestarts,
   within: 420,
   fault: ({ onNode }) => onNode('control-plane', expire),
   repair: cluster => recover(cluster, `cp -p /var/tmp/client.crt ${client}.crt`),

@@ -1,4 +1,5 @@
 import { defineScenario } from 'kubefault/testing';
+import { resolvesServices } from '../add-ons-work.ts';
 
 const coredns = 'Deployment kube-system/coredns';
 const binding = ['clusterrolebinding', 'system:coredns'];
@@ -15,6 +16,7 @@ export default defineScenario({
     await kubectl(['delete', ...binding]);
     await kubectl(['-n', 'kube-system', 'rollout', 'restart', 'deployment/coredns']);
   },
+  works: resolvesServices,
   repair: ({ kubectl }) =>
     kubectl(['create', ...binding, '--clusterrole=system:coredns', '--serviceaccount=kube-system:coredns']),
 });

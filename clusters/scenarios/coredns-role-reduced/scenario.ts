@@ -12,6 +12,7 @@ export default defineScenario({
     const left = rules.filter(({ resources }) => !resources.includes('endpointslices'));
     await kubectl(['patch', ...role, '--type=merge', '-p', JSON.stringify({ rules: left })]);
   },
+  works: ({ kubectl }) => kubectl(['get', 'endpointslices', '-A', '--as=system:serviceaccount:kube-system:coredns']),
   repair: ({ kubectl }) => {
     const rule = { apiGroups: ['discovery.k8s.io'], resources: ['endpointslices'], verbs: ['list', 'watch'] };
     return kubectl([

@@ -13,6 +13,10 @@ export default defineScenario({
     // The drain has to fail, because the PodDisruptionBudget blocks the eviction.
     await kubectl(drain).catch(() => {});
   },
+  works: async ({ name, kubectl }) => {
+    await kubectl(['drain', `${name}-worker`, '--ignore-daemonsets', '--delete-emptydir-data', '--timeout=60s']);
+    await kubectl(['uncordon', `${name}-worker`]);
+  },
   repair: async ({ name, kubectl }) => {
     await kubectl(['delete', 'poddisruptionbudget', 'cart', '--ignore-not-found']);
     await kubectl(['uncordon', `${name}-worker`]);

@@ -7,4 +7,6 @@ export default defineScenario({
   },
   // By default, the last backup may be more than a day old.
   options: { 'maintenance/etcd-backup-stale': { maxAge: '10s' } },
+  works: async ({ kubectl }) =>
+    (await kubectl(['get', 'cronjob/etcd-backup', '-o', 'jsonpath={.status.lastSuccessfulTime}'])) !== '',
 });

@@ -1,5 +1,6 @@
 import { defineScenario } from 'kubefault/testing';
 import { asNew } from '../as-new.ts';
+import { withoutOldRestarts } from '../old-restarts.ts';
 import { renewLeaders, whileStopped } from '../restart-etcd.ts';
 
 /** Copies the data of etcd into a new folder, and lets the volume lead to this folder. */
@@ -21,7 +22,7 @@ export default defineScenario({
   // The scenario restarts these components several times. Their liveness probes fail until etcd answers again.
   options: {
     'control-plane/leader-flapping': { maxTransitions: 100 },
-    'workload/liveness-restarts': { window: '10s' },
+    ...withoutOldRestarts,
   },
   within: 420,
   fault: async cluster => {

@@ -1,5 +1,6 @@
 import { defineScenario } from 'kubefault/testing';
 import { manifests, recover, serverPod } from '../api-server-outage.ts';
+import { withoutOldRestarts } from '../old-restarts.ts';
 
 const manifest = `${manifests}/etcd.yaml`;
 
@@ -15,8 +16,7 @@ export default defineScenario({
     'control-plane/api-server-not-ready': 'the API server answers /readyz until its liveness probe ends it',
     'etcd/api-server-cannot-reach-etcd': 'the API server answers /readyz until its liveness probe ends it',
   },
-  // The repaired cluster has to pass soon, so failures of liveness probes only count for 10 seconds.
-  options: { 'workload/liveness-restarts': { window: '10s' } },
+  options: withoutOldRestarts,
   within: 420,
   fault: ({ onNode }) =>
     onNode('control-plane', `sed -i 's/^\\( *\\)- etcd$/&\\n\\1- --election-timeout=1/' ${manifest}`),

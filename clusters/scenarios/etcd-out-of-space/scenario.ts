@@ -1,6 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
-import { etcdSize, setEtcdQuota } from '../etcd-quota.ts';
+import { etcdSize, fillEtcd, setEtcdQuota } from '../etcd-quota.ts';
 import { etcdctl } from '../etcdctl.ts';
+import { withoutOldRestarts } from '../old-restarts.ts';
 
 const frozen = 'nothing can be written, so its last state stays';
 
@@ -19,9 +20,13 @@ export default defineScenario({
     'workload/readiness-failing': frozen,
   },
   allow: ['exec'],
-  options: { 'workload/liveness-restarts': { window: '10s' } },
+  options: withoutOldRestarts,
   within: 420,
-  fault: async cluster => setEtcdQuota(cluster, Math.round((await etcdSize(cluster)) / 2)),
+  fault: async cluster => {
+    await fillEtcd(cluster);
+    await setEtcdQuota(cluster, Math.round((await etcdSize(cluster)) / 2));
+  },
+  works: ({ kubectl }) => kubectl(['annotate', '--overwrite', 'namespace', 'default', `written=${Date.now()}`]),
   repair: async cluster => {
     await setEtcdQuota(cluster, undefined);
     await etcdctl(cluster, 'alarm disarm');

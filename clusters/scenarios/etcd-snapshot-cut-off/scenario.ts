@@ -9,5 +9,7 @@ export default defineScenario({
       'control-plane',
       'mkdir -p /var/backups/etcd && head -c 100000 /var/lib/etcd/member/snap/db > /var/backups/etcd/snapshot.db',
     ),
+  works: ({ onNode }) =>
+    onNode('control-plane', 'cd /var/backups/etcd && test -s snapshot.db.broken && grep -q /registry/ snapshot-new.db'),
   repair: ({ onNode }) => onNode('control-plane', 'rm -r /var/backups/etcd'),
 });

@@ -1,6 +1,7 @@
 import { defineScenario } from 'kubefault/testing';
 import { asNew } from '../as-new.ts';
 import { byFirstControlPlane } from '../by-first-control-plane.ts';
+import { withoutOldRestarts } from '../old-restarts.ts';
 import { withoutEtcd } from '../without-etcd.ts';
 
 const manifest = '/etc/kubernetes/manifests/etcd.yaml';
@@ -17,8 +18,7 @@ export default defineScenario({
     ],
   },
   mayFail: withoutEtcd,
-  // The repaired cluster has to pass soon, so failures of liveness probes only count for 10 seconds.
-  options: { 'workload/liveness-restarts': { window: '10s' } },
+  options: withoutOldRestarts,
   healthy: byFirstControlPlane.lead,
   fault: ({ onNode }) =>
     onNode('control-plane3', `sed -i 's#--advertise-client-urls=https://#--advertise-client-urls=https:#' ${manifest}`),

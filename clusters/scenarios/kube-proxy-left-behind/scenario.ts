@@ -1,4 +1,5 @@
 import { defineScenario } from 'kubefault/testing';
+import { proxyWorksOn } from '../add-ons-work.ts';
 
 const daemonSet = ['-n', 'kube-system', 'daemonset/kube-proxy'];
 const nodes = ['control-plane', 'worker', 'worker2'];
@@ -16,8 +17,19 @@ export default defineScenario({
     await kubectl(['set', 'image', ...daemonSet, `kube-proxy=${older}`]);
     await kubectl(['rollout', 'status', ...daemonSet, '--timeout=120s']);
   },
+  works: proxyWorksOn('worker'),
   repair: async ({ kubectl }) => {
-    await kubectl(['rollout', 'undo', ...daemonSet]);
+    const image = await kubectl([
+      'get',
+      '-n',
+      'kube-system',
+      'pods',
+      '-l',
+      'component=kube-apiserver',
+      '-o',
+      'jsonpath={.items[0].spec.containers[0].image}',
+    ]);
+    await kubectl(['set', 'image', ...daemonSet, `kube-proxy=${image.replace('kube-apiserver', 'kube-proxy')}`]);
     await kubectl(['rollout', 'status', ...daemonSet, '--timeout=120s']);
   },
 });

@@ -12,7 +12,7 @@ spec:
         - name: cart
           image: busybox:1.35.0
           imagePullPolicy: IfNotPresent
-          command: [sh, -c, 'while true; do wget -q -T 2 -O /dev/null "$STOCK_URL" && echo ok; sleep 1; done']
+          command: [sh, -c, 'while true; do timeout 2 wget -q -O /dev/null "$STOCK_URL" && echo ok; sleep 1; done']
           env: [{ name: STOCK_URL, value: 'http://stock:80' }]
           resources: { requests: { cpu: 10m, memory: 16Mi }, limits: { memory: 64Mi } }
 ---

@@ -64,7 +64,7 @@ export const ofCustomObjects = {
         'config/secret-reference-broken',
         'network/gateway-route-not-accepted',
         'network/ingress-certificate-expired',
-        'network/ingress-reference-broken',
+        'storage/attach-failed',
       ],
       'related',
     ),

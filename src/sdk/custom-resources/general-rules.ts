@@ -29,13 +29,13 @@ const badWords =
 const goodWords =
   wordSet(`accepted admitted allowed applied available bound compliant configured connected deployed established
   found green healthy initialized installed ok online programmed provisioned reachable ready reconciled refs registered
-  resolved running satisfied scheduled succeeded success successful synced synchronized valid validated verified`);
+  resolved satisfied scheduled succeeded success successful synced synchronized valid validated verified`);
 
 const finishedWords = wordSet('complete completed done finished succeeded');
 const pauseWords = wordSet('halted hibernated hibernating paused stopped suspended');
 /** Matches a reason that says why a condition is False on purpose. */
 const meantReason =
-  /disabled|not ?(?:enabled|required|needed|applicable|requested|managed)|unmanaged|skipped|paus|suspend|stopped|hibernat|to ?zero|scaled ?down/i;
+  /disabled|not ?(?:enabled|required|needed|applicable|requested|managed)|unmanaged|skipped|paus|suspend|stopped|hibernat|to ?zero|scaled ?down|no ?traffic|idle|cancel/i;
 
 /** Splits `NotReady`, `HEALTH_ERR` and `example.com/app-ready` into words in lower case. */
 const wordsOf = (text: string): readonly string[] =>
@@ -48,7 +48,9 @@ function isBad(text: string): boolean {
     const isNegated = words
       .slice(Math.max(0, i - 1), i)
       .some(before => ['no', 'non', 'not', 'without'].includes(before));
-    return isNegated ? goodWords.has(word) : badWords.has(word) || /.{3}(?:failed|failure|error)$/.test(word);
+    return isNegated
+      ? goodWords.has(word) || word === 'running'
+      : badWords.has(word) || /.{3}(?:failed|failure|error)$/.test(word);
   });
 }
 
@@ -127,7 +129,7 @@ export function generalHealthOf(object: CustomObject): GeneralHealth {
   if (!hasFields(status) || Object.keys(status).length === 0) return 'no-status';
   const conditions = conditionsIn(status);
   const states = statesIn(status, 'status');
-  const isReady = isTrue(conditions, /^Ready$/);
+  const isReady = isTrue(conditions, conditions.some(({ name }) => name === 'Ready') ? /^Ready$/ : /^Available$/);
   const badState = states.find(({ value }) => isBad(String(value)));
   if (
     !badState &&
@@ -147,7 +149,7 @@ export function generalHealthOf(object: CustomObject): GeneralHealth {
   if (failure) return failure;
   const isGood =
     [conditions, ...parts.map(({ value }) => conditionsIn(value))].some(some => isTrue(some, mainTypes)) ||
-    states.some(({ value }) => has(goodWords, String(value)) || /^active$/i.test(String(value))) ||
+    states.some(({ value }) => has(goodWords, String(value)) || /^(?:active|running)$/i.test(String(value))) ||
     flags.some(({ value }) => value === true);
   return isGood ? 'healthy' : 'not-understood';
 }

@@ -69,8 +69,14 @@ export type SheetHealth =
       readonly isOverdue: boolean;
     });
 
+/** The functions of a context that compare times. */
+export interface SheetClock {
+  readonly older: IsOlder;
+  readonly hasLasted: (since: string | undefined, grace: number) => boolean;
+}
+
 /** Examines an object by the rules of its sheet. */
-export function sheetHealthOf(object: CustomObject, sheet: Sheet, older: IsOlder): SheetHealth {
+export function sheetHealthOf(object: CustomObject, sheet: Sheet, { older, hasLasted }: SheetClock): SheetHealth {
   const matching = (rules: readonly string[] = []): readonly RuleMatch[] =>
     rules.flatMap(rule => matchRule(rule, object, older) ?? []);
   const [normal] = matching(sheet.normal);
@@ -85,7 +91,7 @@ export function sheetHealthOf(object: CustomObject, sheet: Sheet, older: IsOlder
         deadline,
         isOverdue: deadline !== undefined || passed !== undefined,
       };
-      if (deadline === undefined || (since !== undefined && older(since, deadline))) return { ...problem, state };
+      if (deadline === undefined || hasLasted(since, deadline)) return { ...problem, state };
       progressing ??= { ...problem, state: 'progressing' };
     }
   const observed = generationBehind(object);

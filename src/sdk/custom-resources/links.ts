@@ -1,4 +1,5 @@
 import { customGroupOf } from '../../resources/api-groups.ts';
+import { builtinResources } from '../../resources/builtin-resources.ts';
 import type { Ref } from '../../resources/resource.ts';
 import { type CustomObject, fieldsAt, hasFields, kept, scalarText } from './fields.ts';
 import { pathPattern } from './rule.ts';
@@ -83,13 +84,11 @@ function completed(
   from: CustomObject,
   own: readonly Sheet[] | undefined,
 ): Ref {
-  const sheets = sheetsOfKind(kind, own);
-  const isCore = kind === 'Node' && !named;
-  const sheet = isCore
-    ? undefined
-    : (sheets.find(({ group }) => group === (named ?? customGroupOf(from.apiVersion))) ??
-      (named ? undefined : sheets[0]));
+  const builtin = named ? undefined : builtinResources.find(({ id }) => id.endsWith(`/${kind}`));
+  const sheets = builtin ? [] : sheetsOfKind(kind, own);
+  const sheet =
+    sheets.find(({ group }) => group === (named ?? customGroupOf(from.apiVersion))) ?? (named ? undefined : sheets[0]);
   const group = named ?? sheet?.group;
-  const hasNamespace = namespace && !sheet?.clusterScoped && !isCore;
+  const hasNamespace = namespace && (builtin?.namespaced ?? !sheet?.clusterScoped);
   return { kind, ...(hasNamespace && { namespace }), name, ...(group !== undefined && { group }) };
 }

@@ -7,6 +7,8 @@ import type { IsOlder } from './rule.ts';
 const kindOfRun =
   /(?:Backup|Restore|Run|(?<!Cron|Scaled)Job|(?<!Cron)Workflow|Snapshot|Request|Order|Build|Experiment|Revision)$/;
 
+const isRun = (kind: string): boolean => kindOfRun.test(kind) && !kind.startsWith('Scheduled');
+
 /** Milliseconds after which a failed run without successors is history. */
 const week = 7 * 86_400_000;
 
@@ -28,7 +30,9 @@ export function pastRun(
   }: { readonly list: (kind: SameKind, where: Where) => readonly CustomObject[]; readonly older: IsOlder },
 ): string | undefined {
   const { namespace, creationTimestamp: created } = object.metadata;
-  if (!kindOfRun.test(object.kind) || object.kind.startsWith('Scheduled') || created === undefined) return undefined;
+  if (!isRun(object.kind) || created === undefined) return undefined;
+  // The run above says whether the failure is history.
+  if (isRun(anyOwnerOf(object)?.kind ?? '')) return 'is a step of another run';
   const series = seriesOf(object);
   if (series === undefined)
     return failedAt && older(failedAt, week) ? 'is a single run that failed over a week ago' : undefined;

@@ -2,9 +2,11 @@ import { groupBy } from '../../group-by.ts';
 import { addOns } from './add-ons/index.ts';
 import type { BuiltinSheet, Sheet } from './sheet.ts';
 
-/** Kinds with an object for each Pod, image or policy result. Their lists are large, and report no health. */
+/** Kinds with an object for each Pod, image, policy result or revision. Their lists are large, and their states are internal. */
 const reports: readonly Sheet[] = [
-  ...['aquasecurity.github.io', 'openreports.io', 'reports.kyverno.io', 'wgpolicyk8s.io'].map(group => ({ group })),
+  ...['*.internal.knative.dev', 'aquasecurity.github.io', 'openreports.io', 'reports.kyverno.io', 'wgpolicyk8s.io'].map(
+    group => ({ group }),
+  ),
   ...['CiliumEndpoint', 'CiliumEndpointSlice', 'CiliumIdentity'].map(kind => ({ group: 'cilium.io', kind })),
 ].map(sheet => ({ ...sheet, ignore: true }));
 

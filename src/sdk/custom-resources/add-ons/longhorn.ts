@@ -18,7 +18,10 @@ export const longhorn: AddOn = {
         'status.state=attaching|detaching for 10m',
       ],
       healthy: ['status.robustness=healthy', 'status.state=detached'],
-      produces: ['PersistentVolumeClaim status.kubernetesStatus.pvcName in status.kubernetesStatus.namespace'],
+      produces: [
+        'PersistentVolumeClaim status.kubernetesStatus.pvcName in status.kubernetesStatus.namespace',
+        'PersistentVolume status.kubernetesStatus.pvName',
+      ],
       repair:
         'If the volume is faulted, start a Node with a replica, or restore a backup. If a replica is not scheduled, add disk space or a Node. Delete no replica.',
     },
