@@ -158,6 +158,10 @@ import nodeSystemOom from './node/system-oom/check.ts';
 import nodeUnexpectedReboot from './node/unexpected-reboot/check.ts';
 import nodeZoneOutage from './node/zone-outage/check.ts';
 import pending from './pending.json' with { type: 'json' };
+import rehearsalDrainHarmful from './rehearsal/drain-harmful/check.ts';
+import rehearsalLossHarmful from './rehearsal/loss-harmful/check.ts';
+import rehearsalSecretMissing from './rehearsal/secret-missing/check.ts';
+import rehearsalUpgradeUnsupported from './rehearsal/upgrade-unsupported/check.ts';
 import rolloutDriftFromApplied from './rollout/drift-from-applied/check.ts';
 import rolloutGenerationNotObserved from './rollout/generation-not-observed/check.ts';
 import rolloutHelmReleaseStuck from './rollout/helm-release-stuck/check.ts';
@@ -399,6 +403,10 @@ export default definePlugin({
     'node/system-oom': nodeSystemOom,
     'node/unexpected-reboot': nodeUnexpectedReboot,
     'node/zone-outage': nodeZoneOutage,
+    'rehearsal/drain-harmful': rehearsalDrainHarmful,
+    'rehearsal/loss-harmful': rehearsalLossHarmful,
+    'rehearsal/secret-missing': rehearsalSecretMissing,
+    'rehearsal/upgrade-unsupported': rehearsalUpgradeUnsupported,
     'rollout/drift-from-applied': rolloutDriftFromApplied,
     'rollout/generation-not-observed': rolloutGenerationNotObserved,
     'rollout/helm-release-stuck': rolloutHelmReleaseStuck,

@@ -344,6 +344,12 @@ rules:
     verbs:
       - list
   - apiGroups:
+      - node.k8s.io
+    resources:
+      - runtimeclasses
+    verbs:
+      - list
+  - apiGroups:
       - notification.toolkit.fluxcd.io
     resources:
       - receivers
@@ -405,6 +411,12 @@ rules:
       - sailoperator.io
     resources:
       - istios
+    verbs:
+      - list
+  - apiGroups:
+      - scheduling.k8s.io
+    resources:
+      - priorityclasses
     verbs:
       - list
   - apiGroups:

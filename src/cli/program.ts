@@ -5,6 +5,10 @@ import { failure, KubefaultError, reasonOf } from '../errors.ts';
 /** All commands. `load` imports the code of one command, so that other commands and the help start fast. */
 const commands: Readonly<Record<string, { readonly summary: string; readonly load: () => Promise<CommandModule> }>> = {
   run: { summary: 'examine a cluster or a recording', load: () => import('./commands/run.ts') },
+  rehearse: {
+    summary: 'tell what a drain, a loss of Nodes or an upgrade would break',
+    load: () => import('./commands/rehearse.ts'),
+  },
   list: { summary: 'list the checks', load: () => import('./commands/list.ts') },
   explain: {
     summary: 'print the page of a check, or what the check says about one object',

@@ -1,6 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { failure } from '../errors.ts';
 import type { Shard } from '../results/event.ts';
+import type { Settings } from '../sdk/settings.ts';
 import { type BundleFlags, bundleOptions } from './load-bundle.ts';
 import { envOption, oneClusterOption } from './options.ts';
 import { type ReportFlags, reportOptions } from './reports.ts';
@@ -10,7 +11,6 @@ import { capabilityDetailOptions, requestOptions, type TargetFlags, targetOption
 
 export interface RunFlags extends RunSettingsFlags, Omit<TargetFlags, 'context'>, BundleFlags, ReportFlags {
   readonly context?: readonly string[];
-  readonly snapshot?: string;
   readonly kindCluster?: string | true;
   readonly clusterName?: string;
   readonly image?: string;
@@ -22,10 +22,20 @@ export interface RunFlags extends RunSettingsFlags, Omit<TargetFlags, 'context'>
   readonly shard?: Shard;
   readonly quiet?: boolean;
   readonly watch?: boolean;
+  /** Set by `kubefault rehearse`. */
+  readonly settings?: Pick<Settings, 'rehearsal' | 'targetVersion'>;
 }
 
-/** Adds all options of `kubefault run`. `optionsGroup` gives a heading in the help to the options after it. */
-export function runOptions(command: Command): Command {
+/** Adds all options of `kubefault run`. */
+export const runOptions = (command: Command): Command =>
+  sharedRunOptions(command, () =>
+    scopeOptions(selectionOptions(command.optionsGroup('Which checks:'))).addOption(
+      envOption('--shard <i/n>', 'run part i of n. kubefault report joins the parts').argParser(parseShard),
+    ),
+  );
+
+/** Adds the options that runs and rehearsals share. `optionsGroup` gives a heading in the help to the options after it. */
+export function sharedRunOptions(command: Command, addSelection: (command: Command) => void): Command {
   targetOptions(command.optionsGroup('The cluster or the recording:'), 'several')
     .addOption(
       oneClusterOption(
@@ -52,10 +62,9 @@ export function runOptions(command: Command): Command {
         '--captured-at <time>',
         'when the recording was made, RFC 3339 (default: the newest time in its files)',
       ),
-    )
-    .optionsGroup('Which checks:');
-  scopeOptions(selectionOptions(command))
-    .addOption(envOption('--shard <i/n>', 'run part i of n. kubefault report joins the parts').argParser(parseShard))
+    );
+  addSelection(command);
+  command
     .addOption(
       new Option('--watch', 'run again every few seconds until nothing blocks, without waiting').conflicts([
         'snapshot',

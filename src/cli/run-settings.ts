@@ -69,7 +69,8 @@ export async function runSettingsOf(
     runTimeout: durationOf(runTimeoutText, '--run-timeout'),
     runTimeoutText,
     failOn: flags.failOn ?? config.failOn ?? defaults.failOn,
-    pin: pinOf(flags, config),
+    // No earlier version had rehearsals, so a pin would let every rehearsal pass.
+    pin: selection.isRehearsal ? undefined : pinOf(flags, config),
     onlyNew: flags.failOnNew ?? config.failOnNew ?? defaults.failOnNew,
     baseline: await loadBaseline(bundle, flags.baseline),
     waivers: await loadWaivers(bundle, flags.waivers),

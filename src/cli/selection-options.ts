@@ -1,4 +1,4 @@
-import { type Command, InvalidArgumentError } from 'commander';
+import { type Command, InvalidArgumentError, type Option } from 'commander';
 import { type Config, defaultProfile } from '../config/config.ts';
 import { type Capability, capabilities } from '../resources/capability.ts';
 import { type AnyResource, Namespace } from '../resources/index.ts';
@@ -7,6 +7,7 @@ import { allowedByDefault, type Selection } from '../runner/plan.ts';
 import { parseSelector, type Scope, scopeOf } from '../runner/scope.ts';
 import { nearestHint } from '../text/nearest.ts';
 import { commaSeparated, envOption } from './options.ts';
+import { checksOfRehearsal, rehearsalsIn } from './rehearsals.ts';
 
 /** The flags of every command that selects checks and namespaces. */
 export interface SelectionFlags {
@@ -16,6 +17,7 @@ export interface SelectionFlags {
   readonly allNamespaces?: boolean;
   readonly excludeNamespace?: readonly string[];
   readonly selector?: string;
+  readonly snapshot?: string;
   readonly allow?: readonly Capability[];
   readonly deny?: readonly Capability[];
 }
@@ -32,12 +34,15 @@ export const selectionOptions = (command: Command): Command =>
           'all',
         ]),
       )
-      .addOption(envOption('--skip <check>', 'checks that do not run (repeatable)').argParser(commaSeparated))
+      .addOption(skipOption())
       .addOption(
         envOption('-n, --namespace <name>', 'examine only this namespace (repeatable)').argParser(commaSeparated),
       )
       .addOption(envOption('-A, --all-namespaces', 'all namespaces, also if -n or the configuration names some')),
   );
+
+export const skipOption = (): Option =>
+  envOption('--skip <check>', 'checks that do not run (repeatable)').argParser(commaSeparated);
 
 /** Adds the options that limit which objects a run examines. Evidence about these objects is read as always. */
 export const scopeOptions = (command: Command): Command =>
@@ -51,7 +56,7 @@ export const scopeOptions = (command: Command): Command =>
       ),
     );
 
-function validSelector(value: string): string {
+export function validSelector(value: string): string {
   if (parseSelector(value)) return value;
   throw new InvalidArgumentError('Expected a label selector as for kubectl: app=cart,tier!=test or "env in (a,b)".');
 }
@@ -90,13 +95,22 @@ export const selectionOf = (
   config: Config,
   also: readonly Capability[] = [],
 ): Selection & { readonly scope: Scope | undefined } => {
+  const skip = [...(flags.skip ?? []), ...(config.skip ?? [])];
+  const rehearsals = rehearsalsIn(checks);
+  // A rehearsal needs the Pods of all namespaces. An upgrade needs the metrics, which tell the calls of removed APIs.
+  if (rehearsals) {
+    const needsMetrics = rehearsals.includes('upgrade') && flags.snapshot === undefined;
+    const allowed = allowedOf(flags, config, needsMetrics ? [...also, 'metrics'] : also);
+    const named = rehearsals.flatMap(action => checksOfRehearsal[action]);
+    return { checks: named, skip, profile: 'all', scope: undefined, allowed, isRehearsal: true };
+  }
   const wanted = flags.allNamespaces ? undefined : (flags.namespace ?? config.namespaces);
   // An empty list selects all namespaces. A run over no namespace would pass without examining anything.
   const namespaces = wanted?.length ? wanted : undefined;
   const scope = scopeOf(flags.selector, flags.excludeNamespace);
   return {
     checks,
-    skip: [...(flags.skip ?? []), ...(config.skip ?? [])],
+    skip,
     profile: flags.profile ?? config.profile ?? (flags.allNamespaces || scope ? 'all' : defaultProfile(namespaces)),
     namespaces,
     scope,

@@ -19,10 +19,11 @@ let loader: Promise<Jiti> | undefined;
 
 /** Prepares jiti, with the entry points of kubefault that a module can import. */
 async function createLoader(): Promise<Jiti> {
-  const [{ createJiti }, sdkFiles, sdk, resources, documents, testing] = await Promise.all([
+  const [{ createJiti }, sdkFiles, sdk, rehearsal, resources, documents, testing] = await Promise.all([
     import('jiti'),
     readdir(new URL('../sdk/', import.meta.url)),
     import('../sdk/index.ts'),
+    import('../sdk/rehearsal/index.ts'),
     import('../resources/index.ts'),
     import('../documents/index.ts'),
     import('../testing/index.ts'),
@@ -37,6 +38,7 @@ async function createLoader(): Promise<Jiti> {
       // `kubefault/sdk` exports everything that modules such as `kubefault/sdk/pods` export.
       ...Object.fromEntries(sdkModules.map(name => [name, sdk])),
       'kubefault/sdk': sdk,
+      'kubefault/sdk/rehearsal': rehearsal,
       'kubefault/resources': resources,
       'kubefault/documents': documents,
       'kubefault/testing': testing,

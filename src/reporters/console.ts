@@ -20,6 +20,7 @@ import { maxLinesOfSummary, summaryOfGaps } from './gap-summary.ts';
 import { remedyLines } from './remedy-lines.ts';
 import type { Reporter } from './reporter.ts';
 import { oneLine } from './untrusted.ts';
+import { linesOfSteps, titleOfSteps } from './upgrade-steps.ts';
 import { type WholeRun, wholeRuns } from './whole-run.ts';
 import {
   explainsText,
@@ -54,9 +55,11 @@ export const console: Reporter = async function* (events, { color, width = Numbe
     const style: Style = { run, colors, maxNamed };
     const trees = causeTrees(run);
     const groups = verbose ? trees.map(tree => ({ first: tree, others: [] })) : groupAlike(trees);
+    const steps = linesOfSteps(run).map(line => `  ${oneLine(line)}`);
     const sections = [
       linesOfVerdict(run, colors),
       trees.length > 0 ? [colors.bold(countsOf(trees)), ...groups.flatMap(group => linesOfGroup(group, style))] : [],
+      steps.length > 0 ? [colors.bold(titleOfSteps), ...steps] : [],
       linesOfGaps(style),
       linesOfNotSelected(run, verbose === true),
       linesOfTotal(trees, style),

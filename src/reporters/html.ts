@@ -9,6 +9,7 @@ import { coverageSection } from './html/coverage.ts';
 import { documentEnd, documentStart, filter } from './html/document.ts';
 import { foreign, moment } from './html/finding.ts';
 import { type Markup, markup } from './html/markup.ts';
+import { rehearsalSection } from './html/rehearsal.ts';
 import { toneOf, verdictSection, verdictTag } from './html/verdict.ts';
 import type { Reporter } from './reporter.ts';
 import { type WholeRun, wholeRuns } from './whole-run.ts';
@@ -37,6 +38,7 @@ export const html: Reporter = async function* (events) {
 function* pageOfCluster(run: WholeRun): Generator<string> {
   const header = pageHeader([
     ['causes', 'Causes'],
+    ...(run.end.rehearsal ? [['rehearsal', 'Rehearsal'] as const] : []),
     ['coverage', 'What could not be seen'],
     ['checks', 'Checks'],
   ]);
@@ -72,6 +74,7 @@ function sectionsOf(run: WholeRun, position: SectionPosition): readonly Markup[]
   return [
     verdictSection(run, cases, position),
     causes.html,
+    ...(run.end.rehearsal ? [rehearsalSection(run, run.end.rehearsal, anchors, below)] : []),
     coverageSection(run, cases, anchors, below),
     checksSection(run, cases, anchors, causes.guides, below),
   ];

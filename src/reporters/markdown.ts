@@ -6,6 +6,7 @@ import { type Branch, type CauseGroup, causeTrees, countsOf, groupAlike } from '
 import { remedyLines } from './remedy-lines.ts';
 import type { Reporter } from './reporter.ts';
 import { oneLine } from './untrusted.ts';
+import { linesOfSteps, titleOfSteps } from './upgrade-steps.ts';
 import { type WholeRun, wholeRuns } from './whole-run.ts';
 import { gateText, nameOf, pinnedText, textsOf, unsettledText, waiverText } from './wording.ts';
 
@@ -53,9 +54,15 @@ function partsOf(run: WholeRun): readonly string[] {
     ...end.reasons.map(reason => `- ${escapeMarkdown(reason)}\n`),
     `\n${start.checks} of ${start.checks + start.notSelected.length} checks ran: ${verdicts.join(', ') || 'none'}.\n`,
     ...findingsOf(run),
+    ...stepsOf(run),
     ...undecidedOf(run),
     '\n',
   ];
+}
+
+function stepsOf(run: WholeRun): readonly string[] {
+  const lines = linesOfSteps(run).map(line => `- ${codeSpan(line)}\n`);
+  return lines.length > 0 ? [`\n#### ${titleOfSteps}\n\n${lines.join('')}`] : [];
 }
 
 /** The findings of a run as a nested list, each below its cause. Empty if there are none. */

@@ -24,6 +24,7 @@ export const reportOf = ({ start, reads, checks, end }: WholeRun): Report => ({
   verdicts: end.verdicts,
   checks: checks.map(({ result, took }) => ({ ...result, took: Math.round(took) })),
   causes: end.causes,
+  ...(end.rehearsal && { rehearsal: end.rehearsal }),
   notSelected: start.notSelected,
   ...(start.namespaces && { namespaces: start.namespaces }),
   ...(start.scope !== undefined && { scope: start.scope }),
@@ -42,6 +43,7 @@ export const reportOf = ({ start, reads, checks, end }: WholeRun): Report => ({
     'checks[].findings[].advice',
     'checks[].findings[].fix.warning',
     'causes',
+    ...(end.rehearsal ? ['rehearsal'] : []),
   ],
 });
 
@@ -71,6 +73,7 @@ export const eventsOf = (report: Report): readonly RunEvent[] => [
     verdicts: report.verdicts,
     exit: report.exit,
     causes: report.causes,
+    ...(report.rehearsal && { rehearsal: report.rehearsal }),
     ...(report.asOf !== undefined && { asOf: report.asOf }),
     interrupted: report.interrupted,
     reasons: report.reasons,

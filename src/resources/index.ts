@@ -28,6 +28,7 @@ export { PersistentVolume } from './persistent-volume.ts';
 export { PersistentVolumeClaim } from './persistent-volume-claim.ts';
 export { Pod } from './pod.ts';
 export { PodDisruptionBudget } from './pod-disruption-budget.ts';
+export * from './priority-class.ts';
 export { ReplicationController } from './replication-controller.ts';
 export {
   type AnyResource,
@@ -43,6 +44,7 @@ export {
 export { ResourceQuota } from './resource-quota.ts';
 export { Role } from './role.ts';
 export { RoleBinding } from './role-binding.ts';
+export * from './runtime-class.ts';
 export { Secret, type SecretProblem } from './secret.ts';
 export { Service } from './service.ts';
 export { ServiceAccount } from './service-account.ts';

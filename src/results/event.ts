@@ -1,5 +1,6 @@
 import type { Cause } from './cause.ts';
 import type { Gap } from './gap.ts';
+import type { Rehearsal } from './rehearsal.ts';
 import type { CheckResult, Verdict } from './result.ts';
 import type { Threshold } from './severity.ts';
 
@@ -101,6 +102,8 @@ export type RunEvent =
       readonly exit: ExitCode;
       /** Each finding is in exactly one cause. The most urgent cause comes first. */
       readonly causes: readonly Cause[];
+      /** Set by `kubefault rehearse`. */
+      readonly rehearsal?: Rehearsal;
       /** The time of the newest evidence by the clock of the cluster, RFC 3339. Absent if not known to the minute. */
       readonly asOf?: string;
       /** True if a signal ended the run early. Evidence is then missing. */

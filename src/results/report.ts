@@ -1,6 +1,7 @@
 import type { Cause } from './cause.ts';
 import type { BundledPlugin, ExitCode, Fleet, Profile, Shard } from './event.ts';
 import type { Gap } from './gap.ts';
+import type { Rehearsal } from './rehearsal.ts';
 import type { CheckResult, Verdict } from './result.ts';
 import type { Threshold } from './severity.ts';
 
@@ -27,6 +28,7 @@ export interface Report {
   readonly verdicts: Readonly<Record<Verdict, number>>;
   readonly checks: readonly (CheckResult & { readonly took: number })[];
   readonly causes: readonly Cause[];
+  readonly rehearsal?: Rehearsal;
   readonly notSelected: readonly { readonly check: string; readonly reason: string }[];
   readonly namespaces?: readonly string[];
   readonly scope?: string;

@@ -1,5 +1,6 @@
 import type { ExaminationReads } from '../evidence/evidence-reader.ts';
 import { isOlder } from '../evidence/interval.ts';
+import type { Shown } from '../sdk/check.ts';
 import { parseDuration } from '../text/duration.ts';
 import type { ObjectFinding } from './examination.ts';
 
@@ -17,6 +18,7 @@ export function contextOf(
   findings: FindingBuilder,
   { namespaces, options, settings }: ExamineOptions,
   current: () => Subject,
+  shown: Shown[],
 ): object {
   function older(timestamp: string, than: string | number): boolean {
     const limit = typeof than === 'number' ? than : parseDuration(than);
@@ -63,6 +65,10 @@ export function contextOf(
 
     cannotTell(reason: string, when?: { readonly since: string; readonly grace: AnyCircumstances['grace'] }): void {
       current().noteUndecided(reason, when && Date.parse(when.since) + findings.graceOf(when.grace));
+    },
+
+    show(part: Shown): void {
+      shown.push(part);
     },
 
     older,

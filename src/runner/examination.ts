@@ -3,6 +3,7 @@ import type { AnyObject } from '../evidence/table.ts';
 import type { Ref } from '../resources/resource.ts';
 import type { Gap } from '../results/gap.ts';
 import type { Severity } from '../results/severity.ts';
+import type { Shown } from '../sdk/check.ts';
 import type { Repair } from '../sdk/commands.ts';
 
 /** A finding on one object, before the findings on one controller are joined. */
@@ -64,6 +65,8 @@ export interface Examination {
   readonly canDecideLater: boolean;
   /** When undecided objects can be decided, milliseconds since the epoch by the server's clock. Empty if not known. */
   readonly decisionTimes: readonly number[];
+  /** What the check adds to the report of a rehearsal. */
+  readonly shown?: readonly Shown[];
 }
 
 /** The outcome of a check that examined nothing. The gaps say why. */

@@ -6,7 +6,7 @@ import { groupBy } from '../group-by.ts';
 import { kindOf, type Pod, type Ref } from '../resources/index.ts';
 import { formatRef, toRef } from '../resources/to-ref.ts';
 import type { Gap } from '../results/gap.ts';
-import type { AnyCheck } from '../sdk/check.ts';
+import type { AnyCheck, Shown } from '../sdk/check.ts';
 import { isBeingDeleted, isFinished } from '../sdk/pods.ts';
 import { contextOf } from './check-context.ts';
 import type { Examination, ObjectFinding } from './examination.ts';
@@ -59,6 +59,7 @@ export class Examiner implements Examination {
   examined = 0;
   error: unknown;
   readonly decisionTimes: number[] = [];
+  readonly shown: Shown[] = [];
   readonly #reported: Given<ObjectFinding>[] = [];
   readonly #skipped = new Map<string, { position: number; count: number }>();
   readonly #undecided: Given<{ readonly reason: string; readonly ref: Ref }>[] = [];
@@ -101,7 +102,7 @@ export class Examiner implements Examination {
     };
     this.#reads = new ExaminationReads({ keeps, declared: deciding, wanted, touched });
     this.#findings = new FindingBuilder(check, options, ref => evidence.find(ref, deciding));
-    this.#context = contextOf(evidence.reader, this.#reads, this.#findings, options, () => this.#subject);
+    this.#context = contextOf(evidence.reader, this.#reads, this.#findings, options, () => this.#subject, this.shown);
     const note = (gap: Gap): void => {
       this.#lines.push(`(not seen: ${gap.of}: ${gap.detail})`);
     };

@@ -24,6 +24,8 @@ export interface Selection {
   readonly shard?: Shard | undefined;
   /** What the run may do. Default: `allowedByDefault`. */
   readonly allowed?: ReadonlySet<Capability>;
+  /** True if `checks` are those of `kubefault rehearse`. */
+  readonly isRehearsal?: boolean;
   /** The sheets of the configuration and of plugins. */
   readonly sheets?: readonly Sheet[] | undefined;
 }
@@ -66,7 +68,12 @@ export function plan(registered: readonly Registered[], selection: Selection, al
     allowed,
     sheets: selection.sheets ?? [],
     ...evidenceFor(selected, [...always, ...also], allowed),
-    keeps: new Set(selected.flatMap(({ check }) => check.keeps ?? [])),
+    // The recording of any run can be used for a rehearsal.
+    keeps: new Set(
+      [...selected, ...registered.filter(({ check }) => check.profile === 'rehearsal')].flatMap(
+        ({ check }) => check.keeps ?? [],
+      ),
+    ),
   };
 }
 
@@ -87,6 +94,8 @@ function selectChecks(
   const selected: Registered[] = [];
   const notSelected: { check: string; reason: string }[] = [];
   for (const entry of registered) {
+    // A run does not list the checks of rehearsals as left out, and a rehearsal does not list the checks of runs.
+    if ((selection.isRehearsal || entry.check.profile === 'rehearsal') && !isNamed(entry.id)) continue;
     const reason = whyNotSelected(entry, selection, isNamed, isSkipped);
     if (reason) notSelected.push({ check: entry.id, reason });
     else selected.push(entry);

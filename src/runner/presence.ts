@@ -88,7 +88,7 @@ function missingReadyNode(nodes: Table | undefined): readonly string[] {
 /**
  * A sentence if nothing shows that this namespace exists. Empty if the namespace exists, or may have unseen objects.
  */
-function missingNamespace(name: string, tables: readonly Table[]): readonly string[] {
+export function missingNamespace(name: string, tables: readonly Table[]): readonly string[] {
   // A user who lists the objects of a namespace may have no right to list Namespaces.
   if (tables.some(table => hasObjects(table, name))) return [];
   const allNamespaces = tables.find(({ resource }) => resource.id === Namespace.id);

@@ -21,6 +21,7 @@ import type { CheckResult, Finding } from '../results/result.ts';
 import type { Repair } from '../sdk/commands.ts';
 import { ifSeen } from '../sdk/define-check.ts';
 import { workloadOf } from '../sdk/repairs.ts';
+import type { Settings } from '../sdk/settings.ts';
 import type { Evidence } from './collect.ts';
 import type { ObjectFinding } from './examination.ts';
 import type { ExaminedCheck } from './examine.ts';
@@ -53,6 +54,7 @@ interface RepairOptions extends Pick<RunOptions, 'plan' | 'connection' | 'signal
   readonly evidence: Evidence;
   readonly examined: readonly ExaminedCheck[];
   readonly causes: readonly Cause[];
+  readonly settings?: Settings;
 }
 
 /** Adds to each finding what was changed, who manages its object, and the cluster to its commands. */
@@ -64,7 +66,8 @@ export async function withRepairs(
   const groups = new Map(
     examined.flatMap(({ entry, examination }) => [...groupedById(entry.id, examination.reported)]),
   );
-  const roots = new Set(causes.map(({ finding }) => finding));
+  // In a rehearsal, no change has done harm yet.
+  const roots = new Set(run.settings?.rehearsal ? [] : causes.map(({ finding }) => finding));
   const rootFindings = results.flatMap(({ findings }) => findings.filter(({ id }) => roots.has(id)));
   await listRevisions(rootFindings, run);
   const { tables } = evidence;

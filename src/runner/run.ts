@@ -22,6 +22,7 @@ import { gate } from './gate.ts';
 import { noteOnYoungProblems, notesOnBaseline, notesOnSamples, notesOnSheets } from './notes.ts';
 import { missingEssentials, notesOnEmptyParts } from './presence.ts';
 import type { Registered } from './registry.ts';
+import { rehearsalOf } from './rehearsal.ts';
 import { withRepairs } from './repair.ts';
 import { resultsOf } from './report.ts';
 import type { Clock, RunOptions } from './run-options.ts';
@@ -52,7 +53,8 @@ export async function* run(options: RunOptions): AsyncGenerator<RunEvent> {
 
   const ungated = resultsOf(examined, evidence.tables, options);
   const gated = gate(ungated, evidence.tables, options);
-  const absent = absentEvidence(options, evidence.tables, gated, expected.unknown);
+  const rehearsed = rehearsalOf(options, evidence.tables, examined, gated);
+  const absent = absentEvidence(options, evidence.tables, gated, [...expected.unknown, ...(rehearsed?.absent ?? [])]);
   const causes = explain({ ...options, evidence, examined, results: gated });
   const results = await withRepairs(gated, { ...options, evidence, examined, causes });
   for (const [i, result] of results.entries()) {
@@ -63,8 +65,9 @@ export async function* run(options: RunOptions): AsyncGenerator<RunEvent> {
 
   const clusterUid = uidOf(evidence.tables);
   const notes = [
+    ...(rehearsed?.notes ?? []),
     ...notesOnExemptions(ungated, options),
-    ...notesOnEmptyParts(plan, ungated, evidence.tables, namespaces),
+    ...(rehearsed ? [] : notesOnEmptyParts(plan, ungated, evidence.tables, namespaces)),
     ...notesOnBaseline(options, results, clusterUid),
     ...notesOnWaivers(options.waivers),
     ...notesOnSamples(evidence),
@@ -76,6 +79,7 @@ export async function* run(options: RunOptions): AsyncGenerator<RunEvent> {
     ended: new Date(clock.now()).toISOString(),
     ...asOf(evidence),
     causes,
+    ...(rehearsed && { rehearsal: rehearsed.rehearsal }),
     ...(clusterUid !== undefined && { clusterUid }),
     ...(notes.length > 0 && { notes }),
     ...gateRun(results, { ...options, absent, signal: options.interrupted?.() }),
@@ -195,13 +199,13 @@ function absentEvidence(
   options: RunOptions,
   tables: readonly Table[],
   results: readonly CheckResult[],
-  unknownExpectations: readonly string[],
+  unknown: readonly string[],
 ): readonly string[] {
   const { plan, limit, namespaces, scope } = options;
   const absent = [
     ...(limit?.reached === undefined ? [] : [`${limit.reached}: some evidence was not read`]),
     ...missingEssentials(tables, namespaces),
-    ...unknownExpectations,
+    ...unknown,
   ];
   // With `--shard`, another run may examine objects, even if this run examined none.
   if (absent.length > 0 || plan.shard) return absent;

@@ -22,6 +22,7 @@ const firstReason = ({ findings, undecided, gaps, error }: CheckResult): string 
 interface NamedFinding {
   readonly id: string;
   readonly check: string;
+  readonly on: string;
   readonly name: string;
   readonly text: string;
 }
@@ -53,9 +54,12 @@ export function disagreements(
       ...missing.flatMap(({ name }) => whyNotFailing(name, run)),
     ];
   const { mayFail = {} } = scenario;
-  const unexpected = found.filter(
-    ({ check, name }) => !(check in mayFail) && !expected.some(finding => finding.name === name),
-  );
+  const isExpected = ({ name }: NamedFinding): boolean => expected.some(finding => finding.name === name);
+  // A later version of kubefault may report the object of a plugin too. That must not break the scenario of the plugin.
+  const ofPlugins = found.filter(finding => finding.check.includes(':') && isExpected(finding)).map(({ on }) => on);
+  const isTolerated = ({ check, on }: NamedFinding): boolean =>
+    check in mayFail || (!check.includes(':') && ofPlugins.includes(on));
+  const unexpected = found.filter(finding => !isTolerated(finding) && !isExpected(finding));
   return [...unexpected.map(({ name, text }) => `unexpected: ${name}: ${text}`), ...wrongCauses(expected, found, run)];
 }
 
@@ -67,6 +71,7 @@ const findingsOf = ({ results }: Pick<ClusterRun, 'results'>): readonly NamedFin
       findings.map(({ id, on, message, text }) => ({
         id,
         check: check.id,
+        on: formatRef(on),
         name: `${check.id} ${formatRef(on)} ${message}`,
         text,
       })),

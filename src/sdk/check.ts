@@ -1,6 +1,7 @@
 import type { AnyDocument } from '../documents/document.ts';
 import type { AnyResource, Ref } from '../resources/resource.ts';
 import type { Relation } from '../results/cause.ts';
+import type { Move } from '../results/rehearsal.ts';
 import type { Severity } from '../results/severity.ts';
 import type { Duration } from '../text/duration.ts';
 import type { Repair } from './commands.ts';
@@ -145,6 +146,13 @@ export interface Circumstances<M extends Messages, Everything> extends Omit<At, 
   readonly unless?: ((reader: Everything) => string | undefined) | undefined;
 }
 
+/** What a check adds to the report of a rehearsal, beside its findings. */
+export interface Shown {
+  readonly moves?: readonly Move[];
+  /** What the check assumes or cannot know, one sentence each. */
+  readonly notes?: readonly string[];
+}
+
 /** What `examine` gets beside the subject: the declared evidence, and the functions that report. */
 export interface Context<
   R extends AnyResource,
@@ -179,6 +187,8 @@ export interface Context<
    * only within limits. If these limits allow both answers, the examination of the subject ends as inconclusive.
    */
   older: (timestamp: string, than: Duration | number) => boolean;
+  /** Adds to the report of `kubefault rehearse`. Other reports leave this out. */
+  show: (shown: Shown) => void;
   /** Has a state lasted for its grace? Works like `older`, but `--grace` and the option `grace` of the check count. */
   hasLasted: (since: string | undefined, grace: Duration | number) => boolean;
 }
@@ -209,7 +219,8 @@ export interface Check<
   /** The healthy state as a sentence. This sentence is true if the check passes. */
   readonly title: string;
   readonly severity: Severity;
-  readonly profile: 'platform' | 'workloads';
+  /** No profile of a run selects a check of `rehearsal`. */
+  readonly profile: 'platform' | 'workloads' | 'rehearsal';
   /**
    * The version of kubefault that added the check, such as `0.2.0`. If a gate is pinned to an earlier version, the check
    * reports and does not block. A check of a plugin has no such version.

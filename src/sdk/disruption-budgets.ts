@@ -6,8 +6,10 @@ import type { LabelSelector, Ref } from '../resources/resource.ts';
 import { formatRef } from '../resources/to-ref.ts';
 import { Deployment, ReplicaSet, StatefulSet } from '../resources/workloads.ts';
 import { plural } from '../text/plural.ts';
+import type { Repair } from './commands.ts';
 import { isLive } from './pods.ts';
 import type { Reader } from './reader.ts';
+import { mergePatch } from './repairs.ts';
 
 /**
  * The resources that `podsUnder` and `allowanceOf` read. A check that calls these functions lists the resources under
@@ -144,4 +146,21 @@ export function formatBudget({ status }: PodDisruptionBudget): string {
   const { expectedPods = 0, currentHealthy = 0, desiredHealthy = 0, disruptionsAllowed = 0 } = status;
   const healthy = `${currentHealthy} of ${plural(expectedPods, 'expected Pod')} healthy`;
   return `status: ${healthy}, ${desiredHealthy} desired; ${plural(disruptionsAllowed, 'eviction')} allowed`;
+}
+
+/** Lets a budget that allows no eviction allow one. `pods` are its live Pods. */
+export function relaxBudget(budget: PodDisruptionBudget, pods: readonly Pod[]): Repair {
+  if (ownerOf(budget))
+    return {
+      advice: `Add a replica, or relax the budget in the object that owns ${budget.metadata.name}. Its operator undoes a patch.`,
+    };
+  // `maxUnavailable` counts only Pods whose controller has replicas.
+  const spec = pods.every(pod => !['Job', 'DaemonSet', undefined].includes(ownerOf(pod)?.kind))
+    ? { minAvailable: null, maxUnavailable: 1 }
+    : { minAvailable: pods.length - 1, maxUnavailable: null };
+  const warning =
+    pods.length > 1
+      ? 'A drain can then evict one Pod at a time.'
+      : 'A drain can then evict the only Pod, which causes an outage.';
+  return { fix: mergePatch(budget, { spec }), warning };
 }

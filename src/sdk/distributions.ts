@@ -19,6 +19,8 @@ export interface Distribution {
   readonly embedsDns?: true;
   /** Addresses at which the platform can answer the DNS queries of Pods, beside the Service of cluster DNS. */
   readonly dnsAddresses?: readonly string[];
+  /** An autoscaler outside of the cluster adds Nodes. */
+  readonly addsNodes?: true;
   /** Control plane Nodes have no taint, because they are meant to run workloads. */
   readonly schedulesOnControlPlane?: true;
 }
@@ -50,7 +52,7 @@ const distributions: readonly (readonly [matches: (node: Node) => boolean, Distr
   // https://docs.aws.amazon.com/eks/latest/userguide/automode.html
   [
     hasLabel(eksComputeType, 'auto'),
-    { name: 'EKS Auto Mode', embedsKubeProxy: true, embedsCniAgent: true, embedsDns: true },
+    { name: 'EKS Auto Mode', embedsKubeProxy: true, embedsCniAgent: true, embedsDns: true, addsNodes: true },
   ],
   // https://cloud.google.com/kubernetes-engine/docs/how-to/cloud-dns
   [hasLabel('cloud.google.com/gke-nodepool'), { name: 'GKE', dnsAddresses: ['169.254.169.254'] }],

@@ -70,6 +70,7 @@ export * from './rbac.ts';
 export * from './reader.ts';
 export * from './reference-repairs.ts';
 export * from './references.ts';
+export * from './removals.ts';
 export * from './repairs.ts';
 export * from './restarts.ts';
 export * from './scheduling.ts';

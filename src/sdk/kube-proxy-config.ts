@@ -1,7 +1,7 @@
 import type { Labels } from '../resources/resource.ts';
 import { asText, isAddressWithPort, isCidr, isIpAddress, member } from './parsing.ts';
+import { removedFeatureGates } from './removals.ts';
 import { excerpt } from './text.ts';
-import { removedFeatureGates } from './versions.ts';
 
 /** A value that kube-proxy refuses in its configuration. */
 export interface RefusedValue {

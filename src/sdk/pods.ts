@@ -51,6 +51,13 @@ export const isFinished = (pod: Pod): boolean => pod.status?.phase === 'Succeede
 /** Is the Pod neither being deleted nor finished? */
 export const isLive = (pod: Pod): boolean => !isBeingDeleted(pod) && !isFinished(pod);
 
+/** Is this the mirror Pod of a static Pod? A file on the Node defines such a Pod. */
+export const isStaticPod = (pod: Pod): boolean =>
+  pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined || ownerOf(pod)?.kind === 'Node';
+
+/** Does the Pod belong to its Node? A drain keeps static Pods and, with --ignore-daemonsets, the Pods of DaemonSets. */
+export const staysOnNode = (pod: Pod): boolean => isStaticPod(pod) || ownerOf(pod)?.kind === 'DaemonSet';
+
 /** The status of every container. Init containers come first. */
 export const containerStatuses = ({ status }: Pod): readonly ContainerStatus[] => [
   ...(status?.initContainerStatuses ?? []),
@@ -100,9 +107,8 @@ export function livePodsOf(
  * https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/
  */
 export function isAboutPod({ involvedObject }: Event, pod: Pod): boolean {
-  const { annotations = {}, uid } = pod.metadata;
-  const isMirror = Object.hasOwn(annotations, 'kubernetes.io/config.mirror') || ownerOf(pod)?.kind === 'Node';
-  return isMirror || !uid || !involvedObject?.uid || involvedObject.uid === uid;
+  const { uid } = pod.metadata;
+  return isStaticPod(pod) || !uid || !involvedObject?.uid || involvedObject.uid === uid;
 }
 
 /** An event about a Pod that could not start. */

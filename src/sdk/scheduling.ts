@@ -110,7 +110,7 @@ export const schedulable = (
 };
 
 /** The taint that the node controller adds to a cordoned Node. */
-const cordon: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
+export const cordonTaint: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 
 /**
  * The taints of a Node that keep Pods away. Taints with the effect PreferNoSchedule are left out. The taint of a cordon
@@ -118,7 +118,7 @@ const cordon: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSche
  */
 export function repellingTaints({ spec }: Node): readonly Taint[] {
   const taints = (spec?.taints ?? []).filter(({ effect }) => effect !== 'PreferNoSchedule');
-  return spec?.unschedulable && !taints.some(({ key }) => key === cordon.key) ? [...taints, cordon] : taints;
+  return spec?.unschedulable && !taints.some(({ key }) => key === cordonTaint.key) ? [...taints, cordonTaint] : taints;
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { Labels } from '../resources/resource.ts';
 import type { Sheet } from './custom-resources/sheet.ts';
+import type { Change } from './rehearsal/change.ts';
 
 /**
  * Facts about the cluster that many checks need and that no object contains. Users set these facts under `cluster:` in
@@ -18,6 +19,8 @@ export interface Settings {
   readonly systemNamespaces: readonly string[];
   /** The sheets of the configuration and of plugins. */
   readonly customResources?: readonly Sheet[] | undefined;
+  /** The change that `kubefault rehearse` asks about. Undefined in other runs. */
+  readonly rehearsal?: Change | undefined;
 }
 
 /** The settings of a cluster that kubeadm installed. */

@@ -77,7 +77,8 @@ export async function startApiServer({ args = [] }: { readonly args?: readonly s
     `--service-account-key-file=${path('sa.pub')}`,
     `--service-account-signing-key-file=${path('sa.key')}`,
     '--service-account-issuer=https://kubefault.test',
-    '--disable-admission-plugins=ServiceAccount',
+    // This flag adds to an earlier value instead of replacing it.
+    ...(args.includes('--disable-admission-plugins=') ? [] : ['--disable-admission-plugins=ServiceAccount']),
     '--service-cluster-ip-range=10.0.0.0/24',
     `--audit-policy-file=${path('audit.yaml')}`,
     `--audit-log-path=${path('audit.log')}`,

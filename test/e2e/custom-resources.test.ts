@@ -86,7 +86,8 @@ async function suite(): Promise<void> {
       }
     };
     const refused = await untilGranted(({ reasons }) => !/Ready Node/.test(reasons));
-    t.equal(refused.exit, 0);
+    t.same(refused.reasons, ['no check could examine anything']);
+    t.equal((await report([...checks, 'node/not-ready', ...as('reader')])).exit, 0);
     t.match(refused.checks, [{ verdict: 'inconclusive' }, { verdict: 'inconclusive' }]);
     t.match(refused.notes, { length: 1, 0: /may not list customresourcedefinitions.* lines.shop.example.com/ });
     t.match(await runKubefault(['doctor', '--no-config', checks[0] ?? '', ...as('reader')]), {

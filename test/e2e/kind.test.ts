@@ -148,7 +148,7 @@ async function suite(t: Test, { name, kubeconfig, kubectl: fed, onNode }: KindCl
     t.ok(blind.some(({ check }: any) => check.id === 'node/not-ready'));
     for (const { check, gaps } of blind)
       t.ok(
-        gaps.every(({ remedy }: any) => /grant the verb/.test(remedy)),
+        gaps.every(({ remedy }: any) => /grant the verb|rbac --from-cluster/.test(remedy)),
         `${check.id} says what to grant`,
       );
     const { exit, stdout: diagnosis } = await runKubefault(['doctor', '--no-config', '--kubeconfig', viewer]);

@@ -110,8 +110,14 @@ t.test(
         if (!blocks) passes.push(`${found.name}: exit code ${exit} with ${role}`);
       }
     }
-    // Only a Node shows that a drain waits for a budget.
-    t.same(passes, ['drain-blocked: exit code 0 with view in the namespace']);
+    // Only a Node shows that a drain waits for a budget. This role has no custom kinds, and a note says so.
+    t.same(passes, [
+      'certificate-not-issued: exit code 3 with view in the namespace',
+      'drain-blocked: exit code 0 with view in the namespace',
+      'flux-source-moved: exit code 0 with view in the namespace',
+      'operator-scaled-to-zero: exit code 3 with view in the namespace',
+      'rollout-aborted: exit code 3 with view in the namespace',
+    ]);
     t.ok(runs > 1000, `${runs} runs`);
   },
 );

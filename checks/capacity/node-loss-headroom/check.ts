@@ -9,14 +9,17 @@ import {
   isTaintOfCondition,
   nameSome,
   plural,
+  podRequests,
+  sum,
   toRef,
   untolerated,
   workloadsOf,
 } from 'kubefault/sdk';
-import { lossesOf, useOfNodes } from './facts.ts';
+import { useOfNodes } from './facts.ts';
+import { lossesOf } from './losses.ts';
 
 export default defineCheck({
-  version: 2,
+  version: 3,
   title: 'Every Node can fail without leaving its Pods unschedulable',
   severity: 'medium',
   profile: 'platform',
@@ -69,7 +72,11 @@ export default defineCheck({
     const worst = harmful.toSorted((a, b) => b.homeless.length - a.homeless.length)[0];
     if (worst) {
       const [homeless, pods] = [worst.homeless.length, plural(worst.pods, 'Pod')];
-      const [names, asked, node] = [nameSome(worst.homeless), formatAmounts(worst.asked), worst.nodes.join(' and ')];
+      const [names, asked, node] = [
+        nameSome(worst.homeless),
+        formatAmounts(sum(worst.homeless.map(podRequests))),
+        worst.nodes.join(' and '),
+      ];
       const like = `${harmful.length} of ${plural(losses.length, 'Node')}`;
       const mayHelp = idle.filter(
         other =>

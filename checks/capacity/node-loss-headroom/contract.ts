@@ -7,6 +7,8 @@ export default defineContract(check, {
   pass: [
     'pass-room-for-each',
     'pass-volume-in-zone',
+    'pass-ephemeral-volume-is-created-again',
+    'pass-one-replica-on-each-node',
     'pass-goes-with-its-node',
     'pass-finished-pods',
     'pass-best-effort-on-overdrawn-node',
@@ -57,7 +59,7 @@ export default defineContract(check, {
     'fail-local-volume': [
       { on, message: 'pinned', text: 'has 1 Pod that cannot move to another Node after a Node failure: shop/db-0' },
     ],
-    'fail-local-volume-of-ephemeral-claim': [{ on, message: 'pinned' }],
+    'fail-room-only-beside-a-replica': [{ on, message: 'noRoom' }],
     'fail-low-priority-counts': [{ on, message: 'noRoom' }],
     'fail-autoscaler-not-trusted': [{ on, message: 'noRoom' }],
     'fail-autoscaler-not-ready': [{ on, message: 'noRoom' }],

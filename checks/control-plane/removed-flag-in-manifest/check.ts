@@ -1,13 +1,12 @@
 import { ConfigMap, Pod } from 'kubefault/resources';
 import { componentOf, defineCheck, excerpt, minorVersion } from 'kubefault/sdk';
-import { settingsOfComponent } from './facts.ts';
+import { components, settingsOfComponent } from './facts.ts';
 import { removeSettings } from './repair.ts';
 
 const nouns = { flag: 'flag --', gate: 'feature gate ', plugin: 'admission plugin ' } as const;
-const released = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 
 export default defineCheck({
-  version: 2,
+  version: 3,
   title: 'No control plane component sets a removed flag, feature gate or admission plugin',
   severity: 'high',
   profile: 'platform',
@@ -32,15 +31,19 @@ export default defineCheck({
 
   examine(pod, { cannotTell, options, report, settings, skip }) {
     const component = componentOf(pod);
-    if (!component || !released.includes(component)) return skip('is not a static Pod of a Kubernetes component');
+    if (!component || !components.some(name => name === component))
+      return skip('is not a static Pod of a Kubernetes component');
     const { container, removed } = settingsOfComponent(component, pod, options.table) ?? {};
     if (!container || !removed) return cannotTell('its command line is not known');
     const current = minorVersion(container.image);
     const target = minorVersion(settings.targetVersion);
     if (removed.length > 0 && current === undefined && target === undefined)
       return cannotTell('its image tag has no version, and no targetVersion is configured');
-    for (const { kind, name, since } of removed) {
-      const [setting, key] = [`${nouns[kind]}${excerpt(name, 80)}`, `${kind} ${name}`];
+    for (const { kind, name, value, since } of removed) {
+      const [setting, key] = [
+        `${nouns[kind]}${excerpt(name, 80)}${value === undefined ? '' : `=${value}`}`,
+        `${kind} ${name}`,
+      ];
       const data = { setting, component, name: `${kind === 'flag' ? '--' : ''}${excerpt(name, 80)}` };
       if (current !== undefined && since <= current)
         report(

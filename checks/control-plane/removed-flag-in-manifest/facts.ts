@@ -1,10 +1,20 @@
 import type { Pod } from 'kubefault/resources';
-import { type Container, parseFlags, removedFeatureGates } from 'kubefault/sdk';
+import {
+  type Container,
+  isFalse,
+  lockedSince,
+  parseFlags,
+  removedAdmissionPlugins,
+  removedFeatureGates,
+  removedFlagsOf,
+} from 'kubefault/sdk';
 
 /** A flag, feature gate or admission plugin on the command line of a component. */
 export interface Setting {
   readonly kind: 'flag' | 'gate' | 'plugin';
   readonly name: string;
+  /** The value of a feature gate. */
+  readonly value?: boolean | undefined;
 }
 
 /** A setting that a component no longer has. `since`: a minor version that certainly lacks the setting. */
@@ -13,50 +23,15 @@ interface RemovedSetting extends Setting {
   readonly since: number;
 }
 
-type Rows = Readonly<Record<number, string>>;
+export const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 
-/** Removed flags by minor version, from CHANGELOG-1.N.md of kubernetes/kubernetes. */
-const flags: Readonly<Record<string, Rows>> = {
-  'kube-apiserver': {
-    24: 'address insecure-bind-address insecure-port port',
-    25: 'service-account-api-audiences',
-    27: 'master-service-namespace',
-    33: 'cloud-provider cloud-config',
-  },
-  'kube-controller-manager': {
-    24: 'address port',
-    25: 'deleting-pods-burst deleting-pods-qps deployment-controller-sync-period experimental-cluster-signing-duration register-retry-count',
-    27: 'enable-taint-manager pod-eviction-timeout',
-    31: 'horizontal-pod-autoscaler-downscale-delay horizontal-pod-autoscaler-upscale-delay volume-host-allow-local-loopback volume-host-cidr-denylist',
-  },
-  'kube-scheduler': {
-    23: 'policy-config-file policy-configmap policy-configmap-namespace use-legacy-policy-config',
-    24: 'address port',
-  },
-};
-
-/** https://kubernetes.io/docs/concepts/cluster-administration/system-logs/#klog */
-const logFlags: Rows = {
-  26: 'add-dir-header alsologtostderr log-backtrace-at log-dir log-file log-file-max-size logtostderr one-output skip-headers skip-log-headers stderrthreshold',
-};
-
-/** https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/ */
-const plugins: Rows = { 25: 'PodSecurityPolicy', 30: 'SecurityContextDeny', 31: 'PersistentVolumeLabel' };
-
-const components = Object.keys(flags);
-
-const rowsOf = (component: string, kind: Setting['kind'], rows: Rows): readonly RemovedSetting[] =>
-  Object.entries(rows).flatMap(([since, names]) =>
-    names.split(' ').map(name => ({ component, kind, name, since: Number(since) })),
+const removedSettings: readonly RemovedSetting[] = components.flatMap(component => {
+  const plugin = component === 'kube-apiserver' ? removedAdmissionPlugins : [];
+  const tables = { flag: removedFlagsOf(component), gate: removedFeatureGates, plugin };
+  return (['flag', 'gate', 'plugin'] as const).flatMap(kind =>
+    [...tables[kind]].map(([name, since]) => ({ component, kind, name, since })),
   );
-
-/** Removed settings of the control plane. The list is not complete. A setting may have been removed before `since`. */
-const removedSettings: readonly RemovedSetting[] = components.flatMap(component => [
-  ...rowsOf(component, 'flag', flags[component] ?? {}),
-  ...rowsOf(component, 'flag', logFlags),
-  ...[...removedFeatureGates].map(([name, since]) => ({ component, kind: 'gate', name, since }) as const),
-  ...(component === 'kube-apiserver' ? rowsOf(component, 'plugin', plugins) : []),
-]);
+});
 
 export const pluginFlags = new Set(['enable-admission-plugins', 'disable-admission-plugins', 'admission-control']);
 
@@ -69,10 +44,11 @@ function settingsOf(component: string, { command = [], args = [] }: Container): 
   const words = line.slice(line.findIndex(word => !word.startsWith('-') && word.split('/').at(-1) === component) + 1);
   return parseFlags(words).flatMap(({ name, value = '' }): readonly Setting[] => {
     const values = value.split(',').filter(Boolean);
-    const gates = name === 'feature-gates' ? values.map(gate => gate.split('=')[0] ?? '') : [];
+    // From v1.31 on, a gate can have the prefix `kube:`.
+    const gates = name === 'feature-gates' ? values.map(gate => gate.replace(/^kube:/, '').split('=')) : [];
     return [
       { kind: 'flag', name },
-      ...gates.map(gate => ({ kind: 'gate', name: gate }) as const),
+      ...gates.map(([gate = '', state]) => ({ kind: 'gate', name: gate, value: !isFalse(state) }) as const),
       ...(pluginFlags.has(name) ? values : []).map(plugin => ({ kind: 'plugin', name: plugin }) as const),
     ];
   });
@@ -96,7 +72,15 @@ export function settingsOfComponent(
   if (!container || settings.length === 0) return undefined;
   const isSet = (row: RemovedSetting): boolean =>
     row.component === component && settings.some(({ kind, name }) => kind === row.kind && name === row.name);
-  return { container, removed: [...removedSettings, ...further.map(rowOf)].filter(isSet) };
+  const locked = settings.flatMap(({ kind, name, value }) => {
+    const since = value === undefined ? undefined : lockedSince(name, value);
+    return since === undefined ? [] : { component, kind, name, value, since };
+  });
+  // A gate is locked before it is removed.
+  const others = [...removedSettings, ...further.map(rowOf)].filter(
+    row => isSet(row) && !locked.some(({ kind, name }) => kind === row.kind && name === row.name),
+  );
+  return { container, removed: [...locked, ...others] };
 }
 
 function rowOf(row: string): RemovedSetting {

@@ -1,6 +1,5 @@
 import { Node, Pod, ReplicaSet, Service, StatefulSet } from 'kubefault/resources';
 import {
-  allowsNode,
   condition,
   defineCheck,
   isControlPlaneNode,
@@ -10,13 +9,13 @@ import {
   later,
   ownerOf,
   selectedPods,
-  untolerated,
   withNodes,
 } from 'kubefault/sdk';
+import { obstacleOn } from 'kubefault/sdk/rehearsal';
 import { repairOf } from './repair.ts';
 
 export default defineCheck({
-  version: 1,
+  version: 2,
   title: 'Every Service with several Pods keeps a Ready Pod if one Node is drained',
   severity: 'medium',
   profile: 'workloads',
@@ -65,13 +64,7 @@ export default defineCheck({
     const nodes = list(Node);
     const isControlPlane = nodes.some(found => found.metadata.name === node && isControlPlaneNode(found));
     if (isControlPlane && !options.includeControlPlane) return skip('has its Pods on a control plane Node');
-    const others = nodes.filter(
-      other =>
-        other.metadata.name !== node &&
-        isReady(other) &&
-        allowsNode(pod, other) &&
-        untolerated(pod, other).length === 0,
-    );
+    const others = nodes.filter(other => other.metadata.name !== node && !obstacleOn(other, pod));
     if (others.length === 0) return skip('has Pods that no other Node can run');
     const since = later(...pods.map(({ metadata }) => metadata.creationTimestamp));
     if (!since) return cannotTell('has a Pod without a creationTimestamp');

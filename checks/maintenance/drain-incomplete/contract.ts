@@ -82,7 +82,6 @@ export default defineContract(check, {
     'Pod status.conditions[].status': 'without a DisruptionTarget condition, the Node is only cordoned',
     'Pod metadata.ownerReferences.**': 'unless most Pods are DaemonSet or static Pods, the Node is only cordoned',
     'Pod status.phase': 'unless most Pods are DaemonSet or static Pods, the Node is only cordoned',
-    'Pod metadata.annotations.**': 'unless most Pods are DaemonSet or static Pods, the Node is only cordoned',
   },
   options: { 'fail-plain-cordon-asked-for': { onlyIfEvictionsSeen: false } },
 });

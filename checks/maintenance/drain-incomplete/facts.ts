@@ -9,6 +9,7 @@ import {
   isFinished,
   ownerOf,
   type Reader,
+  staysOnNode,
   toRef,
 } from 'kubefault/sdk';
 
@@ -18,11 +19,7 @@ export const budgetsOver = (
 ): readonly PodDisruptionBudget[] =>
   list(PodDisruptionBudget, { namespace: pod.metadata.namespace }).filter(budget => covers(budget, pod));
 
-/** Would a drain evict the Pod? A drain keeps static Pods and, with --ignore-daemonsets, the Pods of DaemonSets. */
-export const evictable = (pod: Pod): boolean =>
-  !isFinished(pod) &&
-  pod.metadata.annotations?.['kubernetes.io/config.mirror'] === undefined &&
-  ownerOf(pod)?.kind !== 'DaemonSet';
+export const evictable = (pod: Pod): boolean => !isFinished(pod) && !staysOnNode(pod);
 
 /**
  * The times when Pods were evicted (RFC 3339). The API server records the time on each Pod. Undefined: the time is

@@ -7,10 +7,10 @@ import {
   formatBudget,
   formatReadiness,
   isLiftedByOperator,
-  mergePatch,
   ownerOf,
   plural,
   podsUnder,
+  relaxBudget,
 } from 'kubefault/sdk';
 import { drainAhead, involved, isDrainStuck, overlapOf } from './facts.ts';
 
@@ -55,14 +55,6 @@ export default defineCheck({
     const { wanted, evictions, limit } = allowanceOf(budget, pods, { get });
     if (wanted === 0 && pods.every(ownerOf)) return skip('the workloads of its Pods are scaled to 0');
     const drainOf = (some: readonly Pod[]): string | undefined => drainAhead(some, settings.targetVersion, { list });
-    // `maxUnavailable` counts only Pods that have a controller.
-    const spec = pods.every(ownerOf)
-      ? { minAvailable: null, maxUnavailable: 1 }
-      : { minAvailable: pods.length - 1, maxUnavailable: null };
-    const warning =
-      pods.length > 1
-        ? 'A drain can then evict one Pod at a time.'
-        : 'A drain can then evict the only Pod, which causes an outage.';
     const data = { limit };
     if (evictions === 0 && isLiftedByOperator(budget, pods, { list }) && !isDrainStuck(pods, { list }, older))
       skip('is lifted by its operator when a Node is drained');
@@ -71,7 +63,7 @@ export default defineCheck({
         ? (['ofOperator', 'ofOperatorDrain'] as const)
         : (['blocksAll', 'blocksDrain'] as const);
       report(plain, data, {
-        repair: () => (ownerOf(budget) ? undefined : { fix: mergePatch(budget, { spec }), warning }),
+        repair: () => relaxBudget(budget, pods),
         related: reader => involved(pods, [], reader),
         instead: (drain = drainOf(pods)) => (drain ? [urgent, { ...data, drain }] : undefined),
       });

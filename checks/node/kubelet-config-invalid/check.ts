@@ -7,29 +7,17 @@ import {
   minorVersion,
   parseFlags,
   type Repair,
+  removedFlagsOf,
   settingsOfMachine,
   showKubeletJournal,
   systemdUnits,
 } from 'kubefault/sdk';
 import { afterRefusal, removeFlags } from './repair.ts';
 
-/** Flags that the kubelet no longer has, and the first minor version without them. */
-const removed: readonly (readonly [flag: string, since: number])[] = [
-  ['network-plugin', 24],
-  ['cni-bin-dir', 24],
-  ['cni-conf-dir', 24],
-  ['cni-cache-dir', 24],
-  ['container-runtime', 27],
-  ['master-service-namespace', 27],
-  ['keep-terminated-pod-volumes', 31],
-  ['iptables-masquerade-bit', 31],
-  ['iptables-drop-bit', 31],
-  ['cloud-config', 34],
-  ['pod-infra-container-image', 35],
-];
+const removed = [...removedFlagsOf('kubelet')];
 
 export default defineCheck({
-  version: 2,
+  version: 3,
   title: 'Every kubelet can start with its configuration',
   severity: 'high',
   profile: 'platform',

@@ -13,7 +13,7 @@ import { hasKnownState, memoryLimitOf, oomKillOf, refusalOf, refusalOfSandbox } 
 import { moreMemory } from './repair.ts';
 
 export default defineCheck({
-  version: 2,
+  version: 3,
   title: 'No container was OOMKilled',
   severity: 'medium',
   profile: 'workloads',
@@ -63,7 +63,7 @@ export default defineCheck({
     let isKilled = false;
     for (const status of containerStatuses(pod)) {
       const { name: container = '' } = status;
-      const kill = oomKillOf(status, isPast);
+      const kill = oomKillOf(status, isPast, pod);
       const refusal = refusalOf(status, isPast);
       const found = typeof kill === 'object' ? kill : refusal && { message: 'refused' as const, at: refusal.at };
       if (found) {
@@ -89,7 +89,7 @@ export default defineCheck({
     yield `on Node ${pod.spec?.nodeName}`;
     const { initContainers = [], containers = [] } = pod.spec ?? {};
     for (const status of containerStatuses(pod)) {
-      if (!oomKillOf(status, () => false) && !refusalOf(status, () => false)) continue;
+      if (!oomKillOf(status, () => false, pod) && !refusalOf(status, () => false)) continue;
       const found = [...initContainers, ...containers].find(({ name }) => name === status.name);
       yield* describeEnd(status);
       yield `memory request ${found?.resources?.requests?.['memory'] ?? '(none)'}, ${plural(status.restartCount ?? 0, 'restart')}`;

@@ -6,6 +6,7 @@ const on = 'Pod shop/cart-1';
 export default defineContract(check, {
   pass: [
     'pass-never-restarted',
+    'pass-static-pod-written-again',
     'pass-killed-by-something-else',
     'pass-killed-long-ago',
     'pass-shorter-window',

@@ -1,6 +1,14 @@
 import { EventsOf } from 'kubefault/documents';
 import type { Pod } from 'kubefault/resources';
-import { type ContainerStatus, isSetUp, parseQuantity, type Reader, startFailures, toRef } from 'kubefault/sdk';
+import {
+  type ContainerStatus,
+  isSetUp,
+  isStaticPod,
+  parseQuantity,
+  type Reader,
+  startFailures,
+  toRef,
+} from 'kubefault/sdk';
 
 /**
  * Describes the memory limit of a container. If the container has no limit, the limit of its Pod counts (since v1.34).
@@ -33,6 +41,7 @@ type Ends = NonNullable<ContainerStatus['lastState']>['terminated'];
 export function oomKillOf(
   { restartCount, state, lastState }: ContainerStatus,
   isPast: (time: string) => boolean,
+  pod: Pod,
 ): OomKill | 'unknown' | undefined {
   const recent = (end: Ends): boolean => end !== undefined && !(end.finishedAt && isPast(end.finishedAt));
   const ends = [state?.terminated, lastState?.terminated].filter(recent);
@@ -42,10 +51,16 @@ export function oomKillOf(
     const message = isDown ? 'down' : 'killed';
     return { message: kills.length > 1 ? 'killedAgain' : message, at: kills[0]?.finishedAt };
   }
-  const isLost = !lastState?.terminated && restartCount !== 0 && !isOld(state, isPast);
+  const isLost =
+    !lastState?.terminated && restartCount !== 0 && !isOld(state, isPast) && !isFirstOfStaticPod(state, pod);
   const isVague = ends.some(end => !end?.reason && end?.exitCode !== 0);
   return isVague || isLost ? 'unknown' : undefined;
 }
+
+/** If a manifest is moved away and back, the kubelet goes on counting the restarts of the earlier static Pod. */
+const isFirstOfStaticPod = (state: ContainerStatus['state'], pod: Pod): boolean =>
+  isStaticPod(pod) &&
+  Date.parse(state?.running?.startedAt ?? '') - Date.parse(pod.metadata.creationTimestamp ?? '') < 30_000;
 
 /** Did the container last start too long ago to count? Then all its restarts are too old as well. */
 const isOld = (state: ContainerStatus['state'], isPast: (time: string) => boolean): boolean => {

@@ -65,7 +65,7 @@ async function diagnose(checks: readonly string[], flags: Flags): Promise<Diagno
   const { config, registered } = await loadBundle(flags);
   const selection = selectionOf(checks, flags, config);
   const planned = plan(registered, selection, readForRun(config));
-  const pin = pinOf(flags, config);
+  const pin = selection.isRehearsal ? undefined : pinOf(flags, config);
   if (flags.writeWaivers !== undefined) validateDraftPath(flags.writeWaivers);
   else if (flags.owner !== undefined || flags.until !== undefined)
     throw failure('ERR_USAGE', { detail: '--owner and --until need --write-waivers <file>', command: 'doctor' });

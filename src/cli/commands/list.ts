@@ -19,7 +19,9 @@ interface Flags extends BundleFlags {
 export function define(command: Command): void {
   bundleOptions(command)
     .argument('[check...]', 'layers, ids or globs: dns, "node/*-pressure" (default: all)')
-    .addOption(new Option('--profile <name>', 'only checks of this profile').choices(['platform', 'workloads']))
+    .addOption(
+      new Option('--profile <name>', 'only checks of this profile').choices(['platform', 'workloads', 'rehearsal']),
+    )
     .addOption(new Option('--severity <severity>', 'only checks of this severity').choices(severities))
     .option('--all', 'also list the failure modes without a check, with the reason')
     .addOption(new Option('-o, --output <format>', 'the format').choices(['table', 'json', 'name']).default('table'))

@@ -42,7 +42,7 @@ Each long option has an environment variable: KUBEFAULT_REQUEST_TIMEOUT=90s is -
 type Interruption = ReturnType<typeof listenForSignals>;
 
 /** Runs until the reports are written. If a signal ends the run early, the reports say what is known. */
-async function execute(checks: readonly string[], flags: RunFlags): Promise<ExitCode> {
+export async function execute(checks: readonly string[], flags: RunFlags): Promise<ExitCode> {
   const interruption = listenForSignals();
   const { kindCluster, image, quiet = false } = flags;
   const kind =
@@ -207,7 +207,7 @@ async function runOnSource(
       plan: runSettings.planned,
       source,
       evidence,
-      settings: settingsOf(config),
+      settings: { ...settingsOf(config), ...flags.settings },
       pending,
       optionsOf: entry => optionsOf(config, entry),
       bundle: about,

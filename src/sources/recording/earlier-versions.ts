@@ -37,7 +37,13 @@ export const addedEvidence: Readonly<Record<string, readonly string[]>> = {
     'v1/LimitRange',
     'v1/Secret',
   ],
-  '0.2.0': ['*/*/AddOnResource', '*/*/CustomResource', 'control-plane/machines'],
+  '0.2.0': [
+    '*/*/AddOnResource',
+    '*/*/CustomResource',
+    'control-plane/machines',
+    'node.k8s.io/v1/RuntimeClass',
+    'scheduling.k8s.io/v1/PriorityClass',
+  ],
 };
 
 /** Version 0.1.1 called itself 0.1.0. Only its recordings have the list of IngressClasses. */

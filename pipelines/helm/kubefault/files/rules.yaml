@@ -339,6 +339,12 @@
   verbs:
     - list
 - apiGroups:
+    - node.k8s.io
+  resources:
+    - runtimeclasses
+  verbs:
+    - list
+- apiGroups:
     - notification.toolkit.fluxcd.io
   resources:
     - receivers
@@ -400,6 +406,12 @@
     - sailoperator.io
   resources:
     - istios
+  verbs:
+    - list
+- apiGroups:
+    - scheduling.k8s.io
+  resources:
+    - priorityclasses
   verbs:
     - list
 - apiGroups:
