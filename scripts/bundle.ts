@@ -6,6 +6,9 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { rolldown } from 'rolldown';
 import { packageRoot } from '../src/package-root.ts';
+import { findChecks } from '../src/plugins/find-checks.ts';
+import { builtinChecks, packedFixtures } from '../src/plugins/load-contracts.ts';
+import { readFixtureFiles } from '../src/testing/load-fixtures.ts';
 import { copyKubernetesTypes } from './kubernetes-types.ts';
 
 const whole = [
@@ -32,6 +35,11 @@ for (const { file, external } of whole) {
 }
 
 await copyKubernetesTypes();
+
+const fixtures = (await findChecks(builtinChecks))
+  .filter(({ files }) => files.includes('fixtures'))
+  .map(async ({ id, folder }) => [id, await readFixtureFiles(join(folder, 'fixtures'))] as const);
+await writeFile(packedFixtures, JSON.stringify(Object.fromEntries(await Promise.all(fixtures))));
 
 /** What the packages that these modules are from want to be said wherever they are copied to. */
 async function licensesOf(modules: readonly string[]): Promise<readonly string[]> {

@@ -1,9 +1,10 @@
-import { join } from 'node:path';
+import { readFile } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
 import { failure, KubefaultError, reasonOf } from '../errors.ts';
 import { packageRoot } from '../package-root.ts';
 import type { Proven } from '../testing/define-contract.ts';
 import { type Law, laws, youngerLaws } from '../testing/laws.ts';
-import { loadFixtures } from '../testing/load-fixtures.ts';
+import { type FixtureFiles, loadFixtures, parseFixtures } from '../testing/load-fixtures.ts';
 import { type Lock, lockOf } from '../testing/lock.ts';
 import { findChecks } from './find-checks.ts';
 import { loadModule } from './load-module.ts';
@@ -13,6 +14,12 @@ import { assertOwnPage } from './page-of.ts';
 export const builtinChecks = join(packageRoot, 'checks');
 /** The same checks, compiled by `npm run build`. They load faster. */
 export const compiledChecks = join(packageRoot, 'dist/checks');
+
+/** The package has all fixtures in this file, because thousands of small files take 18 MB of a disk. */
+export const packedFixtures = join(packageRoot, 'dist/fixtures.json');
+
+const unpacked = async (id: string): Promise<FixtureFiles> =>
+  (JSON.parse(await readFile(packedFixtures, 'utf8')) as Record<string, FixtureFiles>)[id] ?? {};
 
 /** What `kubefault verify` needs to test one check. */
 export interface LoadedContract {
@@ -44,7 +51,9 @@ export async function* loadContracts(
       const { default: checkWithContract } = await loadModule(path);
       if (!isCheckWithContract(checkWithContract))
         throw new Error('the default export is not a contract: expected defineContract(check, { ... })');
-      const fixtures = await loadFixtures(join(folder, 'fixtures'));
+      const isPacked = !files.includes('fixtures') && resolve(root) === builtinChecks;
+      const place = join(folder, 'fixtures');
+      const fixtures = isPacked ? parseFixtures(await unpacked(id), place) : await loadFixtures(place);
       yield {
         id,
         lock: lockOf(checkWithContract, fixtures),

@@ -141,13 +141,14 @@ const mayCloseGap = (check: AnyCheck, { gaps }: Examination, failOn: Threshold):
 
 /**
  * Should the run wait for this finding? Yes, if the finding settles before the deadline. A finding that settles later
- * can still disappear before the deadline. The run waits for that only if the finding would block.
+ * can still disappear before the deadline. The run waits for that only if the finding would block. The same holds for a
+ * finding that is only suspected.
  */
 const isWorthWaiting = (
-  { state, severity, settles = 0 }: ObjectFinding,
+  { confidence, state, severity, settles = 0 }: ObjectFinding,
   failOn: Threshold,
   deadline: number,
-): boolean => state === 'unsettled' && (settles <= deadline || reaches(severity, failOn));
+): boolean => state === 'unsettled' && ((confidence === 'confirmed' && settles <= deadline) || reaches(severity, failOn));
 
 const uniqueById = <T extends { readonly id: string }>(items: readonly T[]): readonly T[] => [
   ...new Map(items.map(item => [item.id, item])).values(),

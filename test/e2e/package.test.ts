@@ -33,7 +33,7 @@ t.test('kubefault does the same job however npm installs it', async t => {
     t.equal(code, 1, `${from}: ends as a run with findings`);
     t.same(outcome(JSON.parse(stdout)), own, `${from}: the same checks, by their digest, say the same`);
     const { stdout: size } = await run(['du', '-sm', 'node_modules'], cwd);
-    t.ok(Number.parseInt(size, 10) <= 50, `${from}: an installation has at most 50 MB: ${size}`);
+    t.ok(Number.parseInt(size, 10) <= 40, `${from}: an installation has at most 40 MB: ${size}`);
     const recording = 'node_modules/kubefault/clusters/scenarios/selector-typo/recording.tar.gz';
     t.same(
       [join(recording, '../scenario.ts'), recording].map(file => existsSync(join(cwd, file))),
@@ -41,6 +41,9 @@ t.test('kubefault does the same job however npm installs it', async t => {
       `${from}: scenarios come without their recordings`,
     );
     t.notOk(existsSync(join(cwd, 'node_modules/@kubernetes')), `${from}: only authors of kubefault need the library`);
+
+    const verified = await run([program, 'verify', 'node_modules/kubefault/checks', 'node/not-ready'], cwd);
+    t.match(verified.stdout, /node\/not-ready: (\d+) of \1 laws hold/, `${from}: the packed fixtures are found`);
 
     // These checks were written for 0.1.0. They are compiled with all declarations of the package.
     cpSync(join(packageRoot, 'test/types/plugin-of-0.1.0'), join(cwd, 'plugin'), { recursive: true });

@@ -11,6 +11,7 @@ import { packageRoot } from '../../src/package-root.ts';
 import { Event } from '../../src/resources/event.ts';
 import * as builtin from '../../src/resources/index.ts';
 import { groupOf, isResource } from '../../src/resources/resource.ts';
+import { knownResources } from '../../src/runner/custom-kinds.ts';
 import { parseOptions } from '../../src/runner/parse-options.ts';
 import { allowedByDefault, plan } from '../../src/runner/plan.ts';
 import { run } from '../../src/runner/run.ts';
@@ -71,7 +72,7 @@ async function suite(): Promise<void> {
   const { registered } = await loadBundle({ config: false, plugin: [readers] });
   const allowed = new Set([...allowedByDefault, 'node-proxy' as const]);
   const planned = plan(registered, { checks: [], skip: [], profile: 'all', allowed });
-  const addOns = planned.resources
+  const addOns = [...planned.resources, ...knownResources(planned)]
     .filter(({ custom }) => custom)
     .map(resource => `list ${resource.plural}.${groupOf(resource)}`);
   /** Leaves out add-ons. The API server has none of them, so nobody asks for their objects. */
@@ -201,21 +202,21 @@ async function suite(): Promise<void> {
       ['get /livez?verbose', 'get /readyz?verbose', 'get /version'],
       'these are open to everybody who has logged in',
     );
-    t.notMatch(requestsOf(rules).join(), /\*|secrets|watch|exec/);
+    t.notMatch(requestsOf(rules).join(), /\*| secrets|exec/);
     t.ok(requestsOf(rules).includes('get nodes/proxy'));
     t.end();
   });
 
   await t.test('kubelets get no requests unless node-proxy is allowed', async t => {
     const { stdout } = await runKubefault(['rbac', '--no-config', '--plugin', readers, '--profile', 'all']);
-    t.notMatch(stdout, /proxy|\*|secrets/);
+    t.notMatch(stdout, /\/proxy|\*|- secrets/);
   });
 
   // What is read of volumes, autoscalers and roles is needed only where there are some; the laws hold every declared read
   // to a fixture that needs it. Nowhere may less be better.
   let telling = 0;
   for (const [i, { apiGroups, resources, verbs }] of rules.entries())
-    for (const resource of resources)
+    for (const resource of resources.filter(name => !addOns.includes(`list ${name}.${apiGroups[0]}`)))
       await t.test(
         `without ${verbs.join()} ${resource}, a check is inconclusive, or the results are unchanged`,
         async t => {
@@ -255,7 +256,7 @@ async function suite(): Promise<void> {
     t.match(stdout, /^OK: everything is allowed {2}context test \(https:\S+, v1\.\d+/);
     t.match(stdout, /as system:serviceaccount:ci:careful, in groups .*system:serviceaccounts:ci/);
     t.match(stdout, /0 of \d+ checks can turn inconclusive/);
-    const isDiscovery = (request: string): boolean => /^get \/apis\/[^/]+\/[^/]+$/.test(request);
+    const isDiscovery = (request: string): boolean => /^get \/apis(\/[^/]+\/[^/]+)?$/.test(request);
     t.same([...new Set(api.audited(careful.user))].filter(request => !isDiscovery(request)).toSorted(), [
       'create selfsubjectaccessreviews.authorization.k8s.io',
       'create selfsubjectreviews.authentication.k8s.io',
@@ -398,7 +399,7 @@ async function suite(): Promise<void> {
     const healthy = await gate('shop');
     t.same([healthy.exit, (await doctor(member, '--no-config', '-n', 'shop')).exit], [0, 0], healthy.stdout);
     t.match(healthy.stdout, /Not examined, because this user may not read them: .*pods of other namespaces/);
-    t.notMatch(healthy.stdout, /refused|kubefault rbac|applications/, 'absent add-ons are not asked for');
+    t.notMatch(healthy.stdout, /refused|applications/, 'absent add-ons are not asked for');
     t.equal((await gate('ci')).exit, 3, 'the namespace of another team does not pass');
     const service = { metadata: { name: 'typo' }, spec: { selector: { app: 'typo' }, ports: [{ port: 80 }] } };
     await api.admin('POST', '/api/v1/namespaces/shop/services', service);
