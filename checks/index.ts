@@ -236,6 +236,7 @@ import workloadPodFailed from './workload/pod-failed/check.ts';
 import workloadPodNotResized from './workload/pod-not-resized/check.ts';
 import workloadProbeRestartsContainer from './workload/probe-restarts-container/check.ts';
 import workloadReadinessFailing from './workload/readiness-failing/check.ts';
+import workloadReadinessPathNotFound from './workload/readiness-path-not-found/check.ts';
 import workloadReplicaCreationBlocked from './workload/replica-creation-blocked/check.ts';
 import workloadReplicasUnavailable from './workload/replicas-unavailable/check.ts';
 import workloadRestartsExcessive from './workload/restarts-excessive/check.ts';
@@ -481,6 +482,7 @@ export default definePlugin({
     'workload/pod-not-resized': workloadPodNotResized,
     'workload/probe-restarts-container': workloadProbeRestartsContainer,
     'workload/readiness-failing': workloadReadinessFailing,
+    'workload/readiness-path-not-found': workloadReadinessPathNotFound,
     'workload/replica-creation-blocked': workloadReplicaCreationBlocked,
     'workload/replicas-unavailable': workloadReplicasUnavailable,
     'workload/restarts-excessive': workloadRestartsExcessive,

@@ -27,6 +27,7 @@ rules:
       - services
     verbs:
       - list
+      - watch
   - apiGroups:
       - acme.cert-manager.io
     resources:
@@ -34,6 +35,7 @@ rules:
       - orders
     verbs:
       - list
+      - watch
   - apiGroups:
       - admissionregistration.k8s.io
     resources:
@@ -41,36 +43,42 @@ rules:
       - validatingwebhookconfigurations
     verbs:
       - list
+      - watch
   - apiGroups:
       - agent.k8s.elastic.co
     resources:
       - agents
     verbs:
       - list
+      - watch
   - apiGroups:
       - apiextensions.crossplane.io
     resources:
       - compositeresourcedefinitions
     verbs:
       - list
+      - watch
   - apiGroups:
       - apiextensions.k8s.io
     resources:
       - customresourcedefinitions
     verbs:
       - list
+      - watch
   - apiGroups:
       - apiregistration.k8s.io
     resources:
       - apiservices
     verbs:
       - list
+      - watch
   - apiGroups:
       - apm.k8s.elastic.co
     resources:
       - apmservers
     verbs:
       - list
+      - watch
   - apiGroups:
       - apps
     resources:
@@ -81,6 +89,7 @@ rules:
       - statefulsets
     verbs:
       - list
+      - watch
   - apiGroups:
       - argoproj.io
     resources:
@@ -91,18 +100,21 @@ rules:
       - rollouts
     verbs:
       - list
+      - watch
   - apiGroups:
       - autoscaling
     resources:
       - horizontalpodautoscalers
     verbs:
       - list
+      - watch
   - apiGroups:
       - autoscaling.k8s.io
     resources:
       - verticalpodautoscalers
     verbs:
       - list
+      - watch
   - apiGroups:
       - batch
     resources:
@@ -110,12 +122,14 @@ rules:
       - jobs
     verbs:
       - list
+      - watch
   - apiGroups:
       - beat.k8s.elastic.co
     resources:
       - beats
     verbs:
       - list
+      - watch
   - apiGroups:
       - ceph.rook.io
     resources:
@@ -125,6 +139,7 @@ rules:
       - cephobjectstores
     verbs:
       - list
+      - watch
   - apiGroups:
       - cert-manager.io
     resources:
@@ -134,12 +149,14 @@ rules:
       - issuers
     verbs:
       - list
+      - watch
   - apiGroups:
       - certificates.k8s.io
     resources:
       - certificatesigningrequests
     verbs:
       - list
+      - watch
   - apiGroups:
       - cluster.x-k8s.io
     resources:
@@ -150,42 +167,49 @@ rules:
       - machines
     verbs:
       - list
+      - watch
   - apiGroups:
       - controlplane.cluster.x-k8s.io
     resources:
       - kubeadmcontrolplanes
     verbs:
       - list
+      - watch
   - apiGroups:
       - coordination.k8s.io
     resources:
       - leases
     verbs:
       - list
+      - watch
   - apiGroups:
       - crd.projectcalico.org
     resources:
       - felixconfigurations
     verbs:
       - list
+      - watch
   - apiGroups:
       - discovery.k8s.io
     resources:
       - endpointslices
     verbs:
       - list
+      - watch
   - apiGroups:
       - eks.amazonaws.com
     resources:
       - nodeclasses
     verbs:
       - list
+      - watch
   - apiGroups:
       - elasticsearch.k8s.elastic.co
     resources:
       - elasticsearches
     verbs:
       - list
+      - watch
   - apiGroups:
       - external-secrets.io
     resources:
@@ -196,6 +220,7 @@ rules:
       - secretstores
     verbs:
       - list
+      - watch
   - apiGroups:
       - fluxcd.controlplane.io
     resources:
@@ -204,6 +229,7 @@ rules:
       - resourcesets
     verbs:
       - list
+      - watch
   - apiGroups:
       - gateway.networking.k8s.io
     resources:
@@ -218,12 +244,14 @@ rules:
       - udproutes
     verbs:
       - list
+      - watch
   - apiGroups:
       - helm.toolkit.fluxcd.io
     resources:
       - helmreleases
     verbs:
       - list
+      - watch
   - apiGroups:
       - image.toolkit.fluxcd.io
     resources:
@@ -232,12 +260,14 @@ rules:
       - imageupdateautomations
     verbs:
       - list
+      - watch
   - apiGroups:
       - install.istio.io
     resources:
       - istiooperators
     verbs:
       - list
+      - watch
   - apiGroups:
       - kafka.strimzi.io
     resources:
@@ -250,18 +280,21 @@ rules:
       - kafkausers
     verbs:
       - list
+      - watch
   - apiGroups:
       - karpenter.azure.com
     resources:
       - aksnodeclasses
     verbs:
       - list
+      - watch
   - apiGroups:
       - karpenter.k8s.aws
     resources:
       - ec2nodeclasses
     verbs:
       - list
+      - watch
   - apiGroups:
       - karpenter.sh
     resources:
@@ -269,6 +302,7 @@ rules:
       - nodepools
     verbs:
       - list
+      - watch
   - apiGroups:
       - keda.sh
     resources:
@@ -276,18 +310,21 @@ rules:
       - scaledobjects
     verbs:
       - list
+      - watch
   - apiGroups:
       - kibana.k8s.elastic.co
     resources:
       - kibanas
     verbs:
       - list
+      - watch
   - apiGroups:
       - kustomize.toolkit.fluxcd.io
     resources:
       - kustomizations
     verbs:
       - list
+      - watch
   - apiGroups:
       - kyverno.io
     resources:
@@ -296,12 +333,14 @@ rules:
       - updaterequests
     verbs:
       - list
+      - watch
   - apiGroups:
       - logstash.k8s.elastic.co
     resources:
       - logstashes
     verbs:
       - list
+      - watch
   - apiGroups:
       - longhorn.io
     resources:
@@ -310,12 +349,14 @@ rules:
       - volumes
     verbs:
       - list
+      - watch
   - apiGroups:
       - metrics.k8s.io
     resources:
       - nodes
     verbs:
       - list
+      - watch
   - apiGroups:
       - monitoring.coreos.com
     resources:
@@ -325,6 +366,7 @@ rules:
       - thanosrulers
     verbs:
       - list
+      - watch
   - apiGroups:
       - networking.istio.io
     resources:
@@ -335,6 +377,7 @@ rules:
       - virtualservices
     verbs:
       - list
+      - watch
   - apiGroups:
       - networking.k8s.io
     resources:
@@ -343,18 +386,21 @@ rules:
       - networkpolicies
     verbs:
       - list
+      - watch
   - apiGroups:
       - node.k8s.io
     resources:
       - runtimeclasses
     verbs:
       - list
+      - watch
   - apiGroups:
       - notification.toolkit.fluxcd.io
     resources:
       - receivers
     verbs:
       - list
+      - watch
   - apiGroups:
       - pkg.crossplane.io
     resources:
@@ -367,6 +413,7 @@ rules:
       - providers
     verbs:
       - list
+      - watch
   - apiGroups:
       - policies.kyverno.io
     resources:
@@ -380,12 +427,14 @@ rules:
       - validatingpolicies
     verbs:
       - list
+      - watch
   - apiGroups:
       - policy
     resources:
       - poddisruptionbudgets
     verbs:
       - list
+      - watch
   - apiGroups:
       - postgresql.cnpg.io
     resources:
@@ -398,6 +447,7 @@ rules:
       - subscriptions
     verbs:
       - list
+      - watch
   - apiGroups:
       - rbac.authorization.k8s.io
     resources:
@@ -407,24 +457,28 @@ rules:
       - roles
     verbs:
       - list
+      - watch
   - apiGroups:
       - sailoperator.io
     resources:
       - istios
     verbs:
       - list
+      - watch
   - apiGroups:
       - scheduling.k8s.io
     resources:
       - priorityclasses
     verbs:
       - list
+      - watch
   - apiGroups:
       - security.istio.io
     resources:
       - authorizationpolicies
     verbs:
       - list
+      - watch
   - apiGroups:
       - source.toolkit.fluxcd.io
     resources:
@@ -435,6 +489,7 @@ rules:
       - ocirepositories
     verbs:
       - list
+      - watch
   - apiGroups:
       - storage.k8s.io
     resources:
@@ -444,6 +499,7 @@ rules:
       - volumeattachments
     verbs:
       - list
+      - watch
   - apiGroups:
       - velero.io
     resources:
@@ -454,6 +510,7 @@ rules:
       - schedules
     verbs:
       - list
+      - watch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -4,7 +4,7 @@ import { groupBy } from '../group-by.ts';
 import type { Access } from './permissions.ts';
 
 /** One rule of a Role, as the API writes it. */
-type PolicyRule = { readonly verbs: readonly [Access['verb']] } & (
+type PolicyRule = { readonly verbs: readonly (Access['verb'] | 'watch')[] } & (
   | { readonly apiGroups: readonly [string]; readonly resources: readonly string[] }
   | { readonly nonResourceURLs: readonly string[] }
 );
@@ -42,7 +42,8 @@ function rules(accesses: readonly Access[]): readonly PolicyRule[] {
       const [first] = ofRule;
       if (!first) return [];
       const resources = [...new Set(ofRule.map(({ resource }) => resource))].toSorted();
-      const verbs = [first.verb] as const;
+      // `watch` shows nothing that `list` does not show. A run works without it, but loads the API server while it waits.
+      const verbs = first.verb === 'list' ? (['list', 'watch'] as const) : [first.verb];
       return isPath(first.resource)
         ? { nonResourceURLs: resources, verbs }
         : { apiGroups: [first.group] as const, resources, verbs };

@@ -66,7 +66,7 @@ export function sharedRunOptions(command: Command, addSelection: (command: Comma
   addSelection(command);
   command
     .addOption(
-      new Option('--watch', 'run again every few seconds until nothing blocks, without waiting').conflicts([
+      new Option('--watch', 'run again after each change, until nothing blocks').conflicts([
         'snapshot',
         'kindCluster',
         'record',

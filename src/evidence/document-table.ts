@@ -1,6 +1,7 @@
 import type { Answer, AnyDocument } from '../documents/document.ts';
 import { Malformed } from '../resources/malformed.ts';
 import type { Gap, GapReason } from '../results/gap.ts';
+import type { Dependency } from './dependency.ts';
 import { GapError, throwGap } from './gap-error.ts';
 import { anytime, type Interval, timeless } from './interval.ts';
 
@@ -40,6 +41,8 @@ export const documentGap = (want: DocumentRequest, reason: GapReason, detail: st
 export class DocumentTable {
   readonly #read = new Map<string, Read>();
   #closed = false;
+  /** By the id of a kind of document. */
+  readonly #dependencies = new Map<string, Dependency>();
 
   /**
    * Finds a document. Undefined if the document is not read yet. After `close`, a missing document is a gap instead.
@@ -61,7 +64,17 @@ export class DocumentTable {
   without(ids: ReadonlySet<string>): DocumentTable {
     const copy = new DocumentTable();
     for (const [name, read] of this.#read) if (!ids.has(read.want.document.id)) copy.#read.set(name, read);
+    for (const [id, dependency] of this.#dependencies)
+      if (ids.has(id)) dependency.isStale = true;
+      else copy.#dependencies.set(id, dependency);
     return copy;
+  }
+
+  /** Stands for all documents of a kind. */
+  dependencyOn({ id }: AnyDocument): Dependency {
+    const dependency = this.#dependencies.get(id) ?? { isStale: false };
+    this.#dependencies.set(id, dependency);
+    return dependency;
   }
 
   add(want: DocumentRequest, answered: DocumentAnswer): void {

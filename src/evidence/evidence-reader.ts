@@ -2,6 +2,7 @@ import type { AnyDocument } from '../documents/document.ts';
 import { type AnyResource, groupOf, kindOf, type Ref } from '../resources/resource.ts';
 import type { Where } from '../resources/where.ts';
 import type { Gap } from '../results/gap.ts';
+import type { Dependency } from './dependency.ts';
 import { type DocumentRequest, DocumentTable } from './document-table.ts';
 import { GapError, type GapObserver, observeGaps, setObserver, throwGap } from './gap-error.ts';
 import { anytime, type Interval, intervalOver, timeless } from './interval.ts';
@@ -31,6 +32,8 @@ interface ReadOptions {
 export class ExaminationReads implements ReadListener {
   /** The time of the evidence that was read for the current object. Begins with the time of the object. */
   now: Interval = anytime;
+  /** The earliest time at which a compared age reaches its limit. */
+  expires = Number.POSITIVE_INFINITY;
   /** Who listened before `begin`. */
   outer: { readonly listener: ReadListener; readonly observer: GapObserver | undefined } | undefined;
   readonly options: GapObserver & ReadOptions;
@@ -87,6 +90,7 @@ interface DerivedValue {
   readonly documents: ReadonlySet<AnyDocument>;
   /** The time of all this evidence. */
   readonly at: Interval;
+  readonly dependency: Dependency;
   /** The last listener that accepted this evidence. It need not be asked again. */
   acceptedBy: ReadListener | undefined;
 }
@@ -114,6 +118,8 @@ export class EvidenceReader {
   #listener: ReadListener = { beforeList: () => {}, beforeDocument: () => {}, wasRead: () => {}, missing: () => {} };
 
   readonly #families: ReadonlyMap<string, FamilyMembers>;
+  /** If set, gets what is read. */
+  dependencies: Set<Dependency> | undefined;
 
   /** `families` is by the id of the family. `onRead` is called for each part of the evidence that is read. */
   constructor(
@@ -162,12 +168,11 @@ export class EvidenceReader {
   /** The functions that checks call to read evidence. */
   readonly reader = {
     list: (resource: AnyResource, where: Where = {}): readonly AnyObject[] =>
-      resource.family
-        ? this.withMembers([resource]).flatMap(member => this.#list(member, where))
-        : this.#list(resource, where),
+      resource.family ? this.#listFamily(resource, where) : this.#list(resource, where),
     get: (resource: AnyResource, at: { readonly namespace?: string; readonly name: string }): AnyObject | undefined => {
       if (resource.family) throw new UndeclaredRead(`get needs one kind, found ${kindOf(resource)}; use list`);
       const table = this.#declaredTable(resource);
+      this.dependencies?.add(table.dependencyOn(at.namespace));
       const object = this.#onRead ? this.#noteGap(() => table.get(at)) : table.get(at);
       this.#listener.wasRead(table.at);
       this.#onRead?.({ at: 'object', on: { kind: kindOf(resource), ...at }, found: object !== undefined });
@@ -178,10 +183,18 @@ export class EvidenceReader {
     derive: (fact: (reader: unknown) => unknown): unknown => this.#derive(fact),
   };
 
+  #listFamily(family: AnyResource, where: Where): readonly AnyObject[] {
+    // This dependency becomes stale if a kind is installed or removed.
+    this.dependencies?.add(this.table(family).dependencyOn(undefined));
+    return this.withMembers([family]).flatMap(member => this.#list(member, where));
+  }
+
   #list(resource: AnyResource, where: Where): readonly AnyObject[] {
     const table = this.#declaredTable(resource);
+    this.dependencies?.add(table.dependencyOn(where.namespace ?? where.owner?.namespace));
     const objects = this.#onRead ? this.#noteGap(() => table.list(where)) : table.list(where);
-    this.#listener.wasRead(table.at);
+    // A run does not read a thousand empty lists of custom kinds again. Their age must not blur the time.
+    if (table.objects.length > 0 || !(resource.family || resource.only)) this.#listener.wasRead(table.at);
     this.#onRead?.({ at: 'list', resource, where, found: objects.length });
     return objects;
   }
@@ -203,6 +216,7 @@ export class EvidenceReader {
    */
   #readDocument(want: DocumentRequest): unknown {
     this.#listener.beforeDocument(want.document);
+    this.dependencies?.add(this.#documents.dependencyOn(want.document));
     const read = this.#documents.find(want);
     if (!read) {
       this.#listener.missing(want);
@@ -237,6 +251,7 @@ export class EvidenceReader {
   /** Returns the result of `fact`, as if the current check had called `fact` itself. */
   #derive(fact: (reader: unknown) => unknown): unknown {
     const derived = this.#derived.get(fact) ?? this.#compute(fact);
+    this.dependencies?.add(derived.dependency);
     // The check must declare what `fact` has read. The gaps in this evidence are also gaps for the check.
     if (derived.acceptedBy !== this.#listener) {
       for (const table of derived.tables) this.#listener.beforeList(table);
@@ -267,19 +282,38 @@ export class EvidenceReader {
     };
     // Each check may read other masked values, but all checks share this result. So `fact` may read none of them.
     const observer: GapObserver = { touched: gap => gaps.push(gap), keeps: new Set() };
-    const outcome = this.#listenWith(listener, () => observeGaps(observer, () => this.#call(fact)));
+    const dependency = { isStale: false, parts: new Set<Dependency>() };
+    const reader = this.#readerNoting(dependency.parts);
+    const outcome = this.#listenWith(listener, () => observeGaps(observer, () => this.#call(fact, reader)));
 
     for (const want of missing) this.#listener.missing(want);
     if (missing.length > 0) throw documentNeeded;
-    const derived: DerivedValue = { ...outcome, gaps, tables, documents, at, acceptedBy: undefined };
+    const derived: DerivedValue = { ...outcome, gaps, tables, documents, at, dependency, acceptedBy: undefined };
     this.#derived.set(fact, derived);
     return derived;
   }
 
+  /** A reader for a fact. The fact may keep the reader, and read more for a later check. */
+  #readerNoting(dependencies: Set<Dependency>): unknown {
+    const noting =
+      (read: (first: any, second: any) => unknown) =>
+      (first: unknown, second: unknown): unknown => {
+        const outer = this.dependencies;
+        this.dependencies = dependencies;
+        try {
+          return read(first, second);
+        } finally {
+          this.dependencies = outer;
+        }
+      };
+    const { list, get, read, derive } = this.reader;
+    return { list: noting(list), get: noting(get), read: noting(read), derive: noting(derive) };
+  }
+
   /** Calls `fact`, and returns what the function returned or threw. */
-  #call(fact: (reader: unknown) => unknown): Pick<DerivedValue, 'value' | 'thrown'> {
+  #call(fact: (reader: unknown) => unknown, reader: unknown): Pick<DerivedValue, 'value' | 'thrown'> {
     try {
-      return { value: fact(this.reader), thrown: undefined };
+      return { value: fact(reader), thrown: undefined };
     } catch (error) {
       return { value: undefined, thrown: { error } };
     }

@@ -13,6 +13,20 @@ export interface CollectRequest {
   readonly keeps: ReadonlySet<string>;
   /** Parts that many objects have in common, by their text. Each part is kept in memory once. */
   readonly pool?: Map<string, object>;
+  /** The namespaces that are enough for a resource. Undefined: all. A source may list all namespaces in any case. */
+  readonly only?: ((resource: AnyResource) => readonly string[] | undefined) | undefined;
+  /** True: a watched list may lack the latest changes. Such a list must not decide how a run ends. */
+  readonly mayLag?: boolean;
+}
+
+/** Keeps lists up to date, so that reading them again costs next to nothing. */
+export interface Watches {
+  /** Watches these resources from now on. */
+  start(resources: readonly AnyResource[]): void;
+  /** Is the resource watched? The answer becomes no if the API server refuses the watch. */
+  covers(resource: AnyResource): boolean;
+  /** Calls `listener` for each change of an object. Returns the function that ends this. */
+  onChange(listener: (resource: AnyResource, namespace: string | undefined) => void): () => void;
 }
 
 /** A live cluster, a recording or a fixture. All sources give equal objects for equal clusters. */
@@ -38,6 +52,8 @@ export interface Source {
    * `areDefined`: all CustomResourceDefinitions were read, so the answer is worth no request.
    */
   readonly customKinds?: ((areDefined: boolean) => Promise<readonly CustomKind[]>) | undefined;
+  /** Absent: the source cannot watch. */
+  readonly watches?: Watches | undefined;
   /** Lists a resource. A refused list is a gap and no error. */
   collect(resource: AnyResource, request: CollectRequest): Promise<Collected>;
   /** Reads a document. A refused or missing document is a gap and no error. */

@@ -3,6 +3,7 @@ import type { AnyResource, Labels, Metadata, Ref } from '../resources/index.ts';
 import { matches } from '../resources/matches.ts';
 import type { Where } from '../resources/where.ts';
 import type { Gap } from '../results/gap.ts';
+import type { Dependency } from './dependency.ts';
 import { throwGap } from './gap-error.ts';
 import type { Interval } from './interval.ts';
 
@@ -22,6 +23,13 @@ interface Candidates {
   readonly satisfies: number;
 }
 
+/** The positions of the objects of one namespace. */
+interface Range {
+  readonly namespace: string | undefined;
+  readonly start: number;
+  readonly end: number;
+}
+
 /** The list of one resource, as a source gives it. */
 export interface Collected {
   readonly resource: AnyResource;
@@ -30,6 +38,8 @@ export interface Collected {
   /** If there is a gap, only the namespaces in `seen` are complete. */
   readonly gap?: Gap | undefined;
   readonly seen?: ReadonlySet<string>;
+  /** Set if only these namespaces were asked for. */
+  readonly only?: ReadonlySet<string> | undefined;
   /** When the list was answered. */
   readonly at: Interval;
 }
@@ -42,20 +52,69 @@ export class Table {
   readonly at: Interval;
   /** Complete namespaces, if the resource has a gap. */
   readonly seen: ReadonlySet<string>;
-  readonly #byName = new Map<string, Map<string, AnyObject>>();
-  readonly #indexes = new Map<string, Index>();
+  /** Set if only these namespaces were asked for. */
+  readonly only: ReadonlySet<string> | undefined;
+  /** The namespaces beyond `only` that a check wanted to read. Undefined stands for all namespaces. */
+  readonly missed = new Set<string | undefined>();
+  readonly #byName: ReadonlyMap<string, ReadonlyMap<string, AnyObject>>;
+  readonly #indexes: Map<string, Index>;
+  #ranges: readonly Range[] | undefined;
+  /** By namespace. Undefined stands for the whole list. */
+  readonly #dependencies = new Map<string | undefined, Dependency>();
 
-  constructor({ resource, objects, gap, seen, at }: Collected) {
+  /** `earlier` is the same list in the look before. What depends on its changed namespaces becomes stale. */
+  constructor({ resource, objects, gap, seen, only, at }: Collected, earlier?: Table) {
     this.resource = resource;
-    this.objects = Object.freeze(sorted(objects));
     this.at = at;
     this.seen = seen ?? new Set();
-    for (const object of this.objects) {
-      const { namespace = '', name } = object.metadata;
-      const named = this.#byName.get(namespace) ?? new Map<string, AnyObject>();
-      this.#byName.set(namespace, named.set(name, object));
-    }
+    this.only = only;
+    const ordered = sorted(objects);
+    const isUnchanged = earlier !== undefined && areSame(ordered, earlier.objects);
+    this.objects = isUnchanged ? earlier.objects : Object.freeze(ordered);
+    this.#byName = isUnchanged ? earlier.#byName : byName(ordered);
+    this.#indexes = isUnchanged ? earlier.#indexes : new Map();
     this.gap = gap ?? this.#gapOfRepeatedObjects();
+    if (!earlier) return;
+    const hasSameGaps =
+      !this.gap === !earlier.gap && this.seen.size === earlier.seen.size && only?.size === earlier.only?.size;
+    for (const [namespace, dependency] of earlier.#dependencies) {
+      const objectsIn = (table: Table): readonly AnyObject[] => [
+        ...(table.#byName.get(namespace ?? '')?.values() ?? []),
+      ];
+      const isSame = isUnchanged || (namespace !== undefined && areSame(objectsIn(this), objectsIn(earlier)));
+      if (isSame && hasSameGaps) this.#dependencies.set(namespace, dependency);
+      else dependency.isStale = true;
+    }
+  }
+
+  /** The namespaces whose objects begin within these positions. The objects of a namespace follow each other. */
+  rangesFrom(from: number, to: number): readonly Range[] {
+    if (!this.#ranges) {
+      let end = 0;
+      this.#ranges = [...groupBy(this.objects, inNamespace)].map(([namespace, { length }]) => {
+        end += length;
+        return { namespace, start: end - length, end };
+      });
+    }
+    return this.#ranges.filter(({ start }) => start >= from && start < to);
+  }
+
+  /** Stands for the objects of a namespace, or without a namespace for all objects. */
+  dependencyOn(namespace: string | undefined): Dependency {
+    const key = this.resource.namespaced ? namespace : undefined;
+    const known = this.#dependencies.get(key);
+    if (known) return known;
+    const dependency = { isStale: false };
+    this.#dependencies.set(key, dependency);
+    return dependency;
+  }
+
+  /** Throws if a check reads a namespace that was not asked for. The run then lists it, and examines again. */
+  #assertListed(namespace: string | undefined): void {
+    if (!this.only || (namespace !== undefined && this.only.has(namespace))) return;
+    this.missed.add(namespace);
+    const { id, plural } = this.resource;
+    throwGap({ of: id, reason: 'interrupted', detail: `the ${plural} of other namespaces were not read` });
   }
 
   /**
@@ -82,6 +141,7 @@ export class Table {
   get(at: { readonly namespace?: string | undefined; readonly name: string }): AnyObject | undefined {
     const found = this.peek(at);
     if (found) return found;
+    this.#assertListed(at.namespace ?? '');
     const gap = this.gapIn(this.resource.namespaced ? (at.namespace ?? '') : undefined);
     return gap ? throwGap(gap) : undefined;
   }
@@ -93,6 +153,7 @@ export class Table {
 
   /** The objects that match all fields of `where`. Throws if there is a gap in the namespace. */
   list(where: Where = {}): readonly AnyObject[] {
+    this.#assertListed(where.namespace ?? where.owner?.namespace);
     const gap = this.gapIn(where.namespace);
     if (gap) throwGap(gap);
     const { namespace, node, owner, labels } = where;
@@ -165,8 +226,30 @@ export class Table {
   }
 }
 
+function byName(objects: readonly AnyObject[]): ReadonlyMap<string, ReadonlyMap<string, AnyObject>> {
+  const namespaces = new Map<string, Map<string, AnyObject>>();
+  for (const object of objects) {
+    const { namespace = '', name } = object.metadata;
+    namespaces.set(namespace, (namespaces.get(namespace) ?? new Map<string, AnyObject>()).set(name, object));
+  }
+  return namespaces;
+}
+
+/** Each change of an object changes its resourceVersion. Objects without one are the same only if they are identical. */
+function areSame(objects: readonly AnyObject[], others: readonly AnyObject[]): boolean {
+  if (objects.length !== others.length) return false;
+  for (const [i, object] of objects.entries()) {
+    const other = others[i] as AnyObject;
+    if (object === other) continue;
+    const { resourceVersion, uid } = object.metadata;
+    if (!resourceVersion || resourceVersion !== other.metadata.resourceVersion || uid !== other.metadata.uid)
+      return false;
+  }
+  return true;
+}
+
 const inNamespace = (object: AnyObject): string | undefined => object.metadata.namespace;
-const keyOf = ({ namespace, name }: { namespace?: string | undefined; name: string }): string =>
+export const keyOf = ({ namespace, name }: { namespace?: string | undefined; name: string }): string =>
   `${namespace ?? ''}/${name}`;
 const refKey = ({ kind, namespace, name }: Ref): string => `${kind} ${namespace ?? ''}/${name}`;
 

@@ -69,3 +69,7 @@ function isNewCluster(tables: readonly Table[]): boolean {
   const now = Math.max(...tables.map(({ at }) => at.to).filter(Number.isFinite));
   return created.length > 0 && now - Math.min(...created) < timeToStart;
 }
+
+/** Would the run end with another exit code than 0 because of a check? */
+export const isBlocked = (options: RunOptions, { tables }: Evidence, examined: readonly ExaminedCheck[]): boolean =>
+  gate(resultsOf(examined, tables, options), tables, options).some(result => result.gate === 'blocks');

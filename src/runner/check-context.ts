@@ -26,8 +26,9 @@ export function contextOf(
       throw new Misuse(`older() needs a duration such as "90s", found ${than}`);
     const { now } = reads;
     const answer = isOlder(timestamp, limit, now);
-    if (answer !== undefined) return answer;
     const reachesLimit = Date.parse(timestamp) + limit;
+    if (answer === false) reads.expires = Math.min(reads.expires, reachesLimit);
+    if (answer !== undefined) return answer;
     const reason = Number.isNaN(reachesLimit)
       ? 'a timestamp is not RFC 3339'
       : 'an age is too close to its threshold to decide. For a recording, set its exact time with --captured-at';

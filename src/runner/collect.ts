@@ -3,8 +3,8 @@ import { type DocumentRequest, DocumentTable, documentGap, nameOf } from '../evi
 import { EvidenceReader, type FamilyMembers, type ReadStep } from '../evidence/evidence-reader.ts';
 import { anytime } from '../evidence/interval.ts';
 import type { Source } from '../evidence/source.ts';
-import { Table } from '../evidence/table.ts';
-import { CustomResourceDefinition } from '../resources/index.ts';
+import { type Collected, Table } from '../evidence/table.ts';
+import { Cluster, CustomResourceDefinition } from '../resources/index.ts';
 import type { AnyResource } from '../resources/resource.ts';
 import type { Gap } from '../results/gap.ts';
 import { installedResources, membersOf } from './custom-kinds.ts';
@@ -17,6 +17,12 @@ const scatter = (name: string): number => {
   for (let i = 0; i < name.length; i++) sum = (sum * 31 + name.charCodeAt(i)) % 1_000_003;
   return sum;
 };
+
+/** One list of all namespaces costs less than the lists of more namespaces than these. */
+const mostSingleNamespaces = 5;
+
+/** Each watch keeps a connection open. Custom kinds beyond this number are listed again if a problem needs them. */
+const mostWatchedKinds = 50;
 
 /** Everything that a run has read, with its gaps. */
 export class Evidence {
@@ -33,7 +39,14 @@ export class Evidence {
   #families: ReadonlyMap<string, FamilyMembers> = new Map();
   #reader: EvidenceReader | undefined;
 
-  constructor(source: Source, plan: Plan, namespaces: readonly string[] | undefined) {
+  /** The resources whose lists come from a watch that may have missed changes. Such lists must not let a run pass. */
+  lagging: ReadonlySet<AnyResource> = new Set();
+  /** For each resource, the namespaces to list. Undefined: all. Without the map, every list has all namespaces. */
+  readonly #listed: Map<string, readonly string[] | undefined> | undefined;
+
+  /** With `isFrugal`, other namespaces than those of `-n` are only listed once a check wants them: see `listMissed`. */
+  constructor(source: Source, plan: Plan, namespaces: readonly string[] | undefined, isFrugal = false) {
+    this.#listed = isFrugal && namespaces && namespaces.length <= mostSingleNamespaces ? new Map() : undefined;
     this.#source = source;
     this.#plan = plan;
     this.namespaces = namespaces;
@@ -71,7 +84,42 @@ export class Evidence {
 
   /** Reads the lists of these resources. A list that was read before is read again. */
   async list(resources: readonly AnyResource[]): Promise<void> {
-    this.#replace(await this.#collect(resources));
+    this.#replace(await this.#collect(resources, true));
+  }
+
+  /** Lists the namespaces that checks wanted beyond those of `-n`. Returns the resources that were read again. */
+  async listMissed(): Promise<readonly AnyResource[]> {
+    const tables = this.tables.filter(({ missed }) => missed.size > 0);
+    for (const { resource, missed, only = [] } of tables) {
+      const wanted = [...only, ...missed];
+      const named = wanted.filter(namespace => namespace !== undefined);
+      const areFew = named.length === wanted.length && named.length <= 2 * mostSingleNamespaces;
+      this.#listed?.set(resource.id, areFew ? named : undefined);
+    }
+    const resources = tables.map(({ resource }) => resource);
+    if (resources.length > 0) await this.list(resources);
+    return resources;
+  }
+
+  /** Watches the lists from now on, if the source can. */
+  watch(): void {
+    const [custom, builtin] = [true, false].map(wanted =>
+      this.tables.filter(({ resource }) => !!resource.only === wanted),
+    );
+    const mostUsed = (custom ?? []).toSorted((a, b) => b.objects.length - a.objects.length).slice(0, mostWatchedKinds);
+    this.#source.watches?.start([...(builtin ?? []), ...mostUsed].map(({ resource }) => resource));
+  }
+
+  /** Would the API server have to send objects of these resources again? Add-ons count as little. */
+  causesLoad(resources: readonly AnyResource[]): boolean {
+    const isListed = (resource: AnyResource): boolean =>
+      resource.id !== Cluster.id && !resource.custom && !this.#source.watches?.covers(resource);
+    return resources.some(resource => isListed(resource) && this.#tables.get(resource.id)?.objects.length);
+  }
+
+  /** The resources whose lists cost next to nothing. */
+  get watched(): readonly AnyResource[] {
+    return this.tables.map(({ resource }) => resource).filter(resource => this.#source.watches?.covers(resource));
   }
 
   /** Reads all lists of the plan. The custom kinds come last, because a cluster can have a thousand. */
@@ -101,15 +149,22 @@ export class Evidence {
     return this.#tables.get(CustomResourceDefinition.id) as Table;
   }
 
-  #collect(resources: readonly AnyResource[]): Promise<readonly Table[]> {
+  #collect(resources: readonly AnyResource[], mayLag: boolean): Promise<readonly Collected[]> {
+    const { namespaces } = this;
+    const listed = this.#listed;
+    const only = ({ id, namespaced }: AnyResource): readonly string[] | undefined =>
+      namespaced && listed ? (listed.has(id) ? listed.get(id) : namespaces) : undefined;
     // Objects with the same `pool` share their equal parts. This saves memory.
-    const request = { namespaces: this.namespaces, keeps: this.#plan.keeps, pool: new Map<string, object>() };
-    return Promise.all(resources.map(async resource => new Table(await this.#source.collect(resource, request))));
+    const request = { namespaces, only, mayLag, keeps: this.#plan.keeps, pool: new Map<string, object>() };
+    const watched = resources.filter(resource => mayLag && this.#source.watches?.covers(resource));
+    this.lagging = new Set([...this.lagging, ...watched]);
+    return Promise.all(resources.map(resource => this.#source.collect(resource, request)));
   }
 
   /** Keeps these lists in place of earlier lists of the same resources. */
-  #replace(tables: readonly Table[]): void {
-    this.#tables = new Map([...this.#tables, ...tables.map(table => [table.resource.id, table] as const)]);
+  #replace(lists: readonly Collected[]): void {
+    const tables = lists.map(list => [list.resource.id, new Table(list, this.#tables.get(list.resource.id))] as const);
+    this.#tables = new Map([...this.#tables, ...tables]);
     this.#reader = undefined;
   }
 
@@ -144,7 +199,10 @@ export class Evidence {
   /** Returns a function that brings back the present evidence. A run calls the function if a later look is cut short. */
   checkpoint(): () => void {
     const [tables, documents, findingTimes] = [this.#tables, this.documents, this.findingTimes?.copy()];
+    const [families, lagging] = [this.#families, this.lagging];
     return () => {
+      this.#families = families;
+      this.lagging = lagging;
       this.#tables = tables;
       this.documents = documents;
       this.findingTimes = findingTimes;
@@ -158,14 +216,25 @@ export class Evidence {
    * Returns false if one of the lists cannot be read now. All evidence of the last look then stays, because a gap would
    * hide findings that are already proven.
    */
-  async lookAgain(resources: readonly AnyResource[], documents: readonly AnyDocument[]): Promise<boolean> {
-    const tables = await this.#collect(resources);
-    const hasNewGap = tables.some(({ gap, resource }) => gap && !this.#tables.get(resource.id)?.gap);
+  async lookAgain(
+    resources: readonly AnyResource[],
+    documents: readonly AnyDocument[],
+    mayLag: boolean,
+  ): Promise<boolean> {
+    const lists = await this.#collect(resources, mayLag);
+    const hasNewGap = lists.some(({ gap, resource }) => gap && !this.#tables.get(resource.id)?.gap);
     if (hasNewGap) return false;
     const kinds = new Set(documents.map(({ id }) => id));
     this.documents = this.documents.without(kinds);
     this.#fetched = new Map([...this.#fetched].filter(([id]) => !kinds.has(id)));
-    this.#replace(tables);
+    const definitions = this.#tables.get(CustomResourceDefinition.id)?.objects;
+    this.#replace(lists);
+    if (!mayLag) this.lagging = new Set();
+    if (definitions !== this.#tables.get(CustomResourceDefinition.id)?.objects) {
+      for (const { others } of this.#families.values()) others.dependencyOn(undefined).isStale = true;
+      this.#families = new Map();
+      await this.listFamilies(this.#plan.families);
+    }
     return true;
   }
 }

@@ -1,6 +1,7 @@
 import type { Ref } from '../resources/resource.ts';
 import type { Settings } from '../sdk/settings.ts';
 import type { FindingTimes } from './finding-times.ts';
+import type { QuietParts } from './quiet-parts.ts';
 import type { Scope } from './scope.ts';
 
 /** The settings and limits of one examination. */
@@ -18,6 +19,8 @@ export interface ExamineOptions {
   readonly breakOnSigint?: boolean;
   /** Absent if the run looks only once. */
   readonly findingTimes?: FindingTimes | undefined;
+  /** Set in a run that waits. */
+  readonly quietParts?: QuietParts | undefined;
   /** Selects the subjects to examine. Undefined: all subjects. */
   readonly only?: ((subject: Ref) => boolean) | undefined;
   /** The id of the check: `service/no-ready-endpoints`. */

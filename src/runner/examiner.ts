@@ -61,7 +61,9 @@ export class Examiner implements Examination {
   readonly decisionTimes: number[] = [];
   readonly shown: Shown[] = [];
   readonly #reported: Given<ObjectFinding>[] = [];
-  readonly #skipped = new Map<string, { position: number; count: number }>();
+  #skipped = new Map<string, number>();
+  /** How often the check has said more about a subject than that it does not apply. */
+  #remarks = 0;
   readonly #undecided: Given<{ readonly reason: string; readonly ref: Ref }>[] = [];
   /** Each gap by its JSON text. Many subjects read the same gap, and it is kept once. */
   readonly #gaps = new Map<string, Given<Gap>>();
@@ -118,8 +120,7 @@ export class Examiner implements Examination {
   }
 
   get skipped(): ReadonlyMap<string, number> {
-    const sorted = [...this.#skipped].toSorted(([, a], [, b]) => a.position - b.position);
-    return new Map(sorted.map(([reason, { count }]) => [reason, count]));
+    return new Map([...this.#skipped].toSorted(([a], [b]) => (a < b ? -1 : 1)));
   }
 
   get undecided(): ReadonlyMap<string, readonly Ref[]> {
@@ -173,13 +174,37 @@ export class Examiner implements Examination {
     const firstPosition = list * positionsPerList;
     if (from === 0) this.#addGapsOf(table, firstPosition);
     const { objects } = table;
-    const end = Math.min(to, objects.length);
-    this.#whileNotingReads(() => {
-      for (let i = from; i < end; i++) {
-        const object = objects[i] as AnyObject;
-        if (this.#isSelected(object)) this.#examine(table, object, undefined, firstPosition + i);
-      }
-    });
+    const examineRange = (start: number, end: number): void =>
+      this.#whileNotingReads(() => {
+        for (let i = start; i < end; i++) {
+          const object = objects[i] as AnyObject;
+          if (this.#isSelected(object)) this.#examine(table, object, undefined, firstPosition + i);
+        }
+      });
+    if (!this.#options.quietParts) examineRange(from, Math.min(to, objects.length));
+    else
+      for (const { namespace, start, end } of table.rangesFrom(from, to))
+        this.#examineUnlessQuiet(table, namespace, () => examineRange(start, end));
+  }
+
+  /** Examines the objects of a namespace, unless the check had nothing to say about the same evidence. */
+  #examineUnlessQuiet(table: Table, namespace: string | undefined, examine: () => void): void {
+    const { id, quietParts } = this.#options;
+    const key = `${id} ${table.resource.id} ${namespace}`;
+    let part = quietParts?.find(key, table.at.to);
+    if (!part) {
+      const outer = { examined: this.examined, skipped: this.#skipped, remarks: this.#remarks };
+      const dependencies = new Set([table.dependencyOn(namespace)]);
+      [this.examined, this.#skipped, this.#reads.expires] = [0, new Map(), Number.POSITIVE_INFINITY];
+      this.#evidence.dependencies = dependencies;
+      examine();
+      this.#evidence.dependencies = undefined;
+      part = { examined: this.examined, skipped: this.#skipped, dependencies, expires: this.#reads.expires };
+      if (this.#remarks === outer.remarks) quietParts?.keep(key, part);
+      [this.examined, this.#skipped] = [outer.examined, outer.skipped];
+    }
+    this.examined += part.examined;
+    for (const [reason, count] of part.skipped) this.#skipped.set(reason, count + (this.#skipped.get(reason) ?? 0));
   }
 
   /** Calls the check for each expected object that surely does not exist. */
@@ -247,6 +272,7 @@ export class Examiner implements Examination {
     try {
       if (object && this.#isIgnored(object)) subject.skipped = this.#ignored.reason;
       else this.#callCheck(object);
+      if (subject.reports) this.#remarks++;
       if (subject.reports) this.#dropMeantReports(subject);
     } catch (error) {
       // These errors end the examination of one object. Any other error is an error of the check.
@@ -259,6 +285,7 @@ export class Examiner implements Examination {
       this.#count(subject);
       return;
     }
+    this.#remarks++;
     // Lines of evidence can need further documents too.
     const findings = subject.reports && !subject.isSuspended ? this.#enriched(subject, this.#findingsOf(subject)) : [];
     if (subject.isSuspended) this.#suspended.push({ table, object, absent, position });
@@ -317,15 +344,13 @@ export class Examiner implements Examination {
   }
 
   /** Counts a subject as examined or skipped. An undecided subject counts only if the check reported a problem. */
-  #count({ isUndecided, reports, skipped, position }: Subject): void {
+  #count({ isUndecided, reports, skipped }: Subject): void {
     if (isUndecided && !reports) return;
     if (reports || skipped === undefined) {
       this.examined++;
       return;
     }
-    const known = this.#skipped.get(skipped) ?? { position, count: 0 };
-    known.position = Math.min(position, known.position);
-    if (known.count++ === 0) this.#skipped.set(skipped, known);
+    this.#skipped.set(skipped, (this.#skipped.get(skipped) ?? 0) + 1);
   }
 
   /** Adds related objects, lines of evidence and commands to the findings of one subject. */

@@ -143,7 +143,8 @@ export class FindingBuilder {
     const began = Date.parse(finding.since ?? '');
     const isDated = !Number.isNaN(began);
     const beganBeforeRun = isDated && began < (findingTimes?.began ?? Number.POSITIVE_INFINITY);
-    const isConfirmed = !seen || beganBeforeRun || seen.looks > 1;
+    // Two looks can follow each other at once, and controllers need a moment to agree.
+    const isConfirmed = !seen || beganBeforeRun || (seen.looks > 1 && !(now.to - seen.first.to < 2_000));
     if (isConfirmed && isGraceOver(finding, isDated, seen, now)) return { state: 'settled', settles: undefined };
 
     // The second look comes after `now`, so an unconfirmed finding cannot settle earlier.

@@ -35,6 +35,8 @@ export interface RunOptions extends Gate {
   readonly grace?: number | undefined;
   /** How long the run waits for young problems, milliseconds. Default 0: the run looks once. */
   readonly settle?: number;
+  /** True for a round of `--watch`. */
+  readonly isRepeated?: boolean | undefined;
   /** The time limit of one check, milliseconds. */
   readonly timeout: number;
   /** Ctrl-C and SIGTERM abort this signal. The run then reports what it knows, and the rest is a gap. */

@@ -1,24 +1,19 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { failure } from '../errors.ts';
-import type { Source } from '../evidence/source.ts';
 import type { Table } from '../evidence/table.ts';
 import { groupBy } from '../group-by.ts';
 import { Namespace, Node } from '../resources/index.ts';
-import { formatRef } from '../resources/to-ref.ts';
 import type { RunEvent, RunEventOf } from '../results/event.ts';
 import { gateRun, nothingExamined } from '../results/gate.ts';
 import type { CheckResult } from '../results/result.ts';
 import { isIncomplete } from '../results/verdict.ts';
 import { notesOnWaivers } from '../results/waiver.ts';
-import { awaited } from './awaited.ts';
-import { blockingSoFar } from './blocking.ts';
 import { Evidence } from './collect.ts';
-import { type ExaminedCheck, examine } from './examine.ts';
-import { isAfterPin, notesOnExemptions, withExemption } from './exemptions.ts';
+import { notesOnExemptions, withExemption } from './exemptions.ts';
 import { unmet } from './expectations.ts';
 import { explain } from './explain.ts';
-import { FindingTimes } from './finding-times.ts';
 import { gate } from './gate.ts';
+import { examineUntilSettled } from './looks.ts';
 import { noteOnYoungProblems, notesOnBaseline, notesOnSamples, notesOnSheets } from './notes.ts';
 import { missingEssentials, notesOnEmptyParts } from './presence.ts';
 import type { Registered } from './registry.ts';
@@ -26,7 +21,8 @@ import { rehearsalOf } from './rehearsal.ts';
 import { withRepairs } from './repair.ts';
 import { resultsOf } from './report.ts';
 import type { Clock, RunOptions } from './run-options.ts';
-import { nextLook, readsAnyOf } from './settle.ts';
+
+const unconfirmed = 'the watches may have missed changes, and the lists could not be read again';
 
 const wallClock: Clock = { now: Date.now, sleep: (time, signal) => sleep(time, undefined, { signal }) };
 
@@ -46,15 +42,22 @@ export async function* run(options: RunOptions): AsyncGenerator<RunEvent> {
   const expected = compareExpectations(options, evidence.tables);
   if (expected.broken.length > 0) throw failure('ERR_EXPECTATION', { reason: expected.broken.join('; ') });
 
-  const examined = yield* examineUntilSettled(options, evidence, { began, deadline, clock });
+  const examined = yield* examineUntilSettled(options, evidence, { began, deadline, clock }, () =>
+    listsRead(evidence, options),
+  );
   // The time limit is for reading, and the run has read everything.
   options.limit?.pause();
   yield* documentsRead(evidence, options);
 
   const ungated = resultsOf(examined, evidence.tables, options);
   const gated = gate(ungated, evidence.tables, options);
+  const mayPassWrongly = evidence.lagging.size > 0 && !gated.some(result => result.gate === 'blocks');
   const rehearsed = rehearsalOf(options, evidence.tables, examined, gated);
-  const absent = absentEvidence(options, evidence.tables, gated, [...expected.unknown, ...(rehearsed?.absent ?? [])]);
+  const absent = absentEvidence(options, evidence.tables, gated, [
+    ...expected.unknown,
+    ...(rehearsed?.absent ?? []),
+    ...(mayPassWrongly ? [unconfirmed] : []),
+  ]);
   const causes = explain({ ...options, evidence, examined, results: gated });
   const results = await withRepairs(gated, { ...options, evidence, examined, causes });
   for (const [i, result] of results.entries()) {
@@ -104,95 +107,6 @@ const startOf = (options: RunOptions, clock: Clock): RunEventOf<'start'> => ({
   notSelected: options.plan.notSelected,
   notes: [...(options.scope ? [`Only ${options.scope.text} were examined.`] : []), ...options.source.notes],
 });
-
-/**
- * Examines all checks, and returns the last examination of each check. While young problems can change a verdict, the
- * run waits, reads their evidence again and examines again. `began` is the time at which the run began to read.
- */
-async function* examineUntilSettled(
-  options: RunOptions,
-  evidence: Evidence,
-  { began, deadline, clock }: { readonly began: number; readonly deadline: number; readonly clock: Clock },
-): AsyncGenerator<RunEvent, readonly ExaminedCheck[]> {
-  const { plan, source, failOn, settle = 0, signal = new AbortController().signal, limit } = options;
-  // A recording cannot be read again. But the recording has the times at which its run saw the findings.
-  const canLookAgain = source.kind === 'live' && settle > 0;
-  const findingTimes = canLookAgain ? new FindingTimes(firstReadAt(evidence.tables)) : recordedTimes(source);
-  evidence.findingTimes = findingTimes;
-  const isOver = (): boolean => signal.aborted || limit?.reached !== undefined;
-  const timeLeft = (): number => deadline - clock.now();
-
-  const latest = new Map<string, ExaminedCheck>();
-  const examineChecks = async (checks: readonly Registered[]): Promise<readonly ExaminedCheck[]> => {
-    const examined: ExaminedCheck[] = [];
-    for await (const check of examine(checks, { ...options, evidence, signal, findingTimes })) examined.push(check);
-    return examined;
-  };
-  const keep = (examined: readonly ExaminedCheck[]): void => {
-    for (const check of examined) latest.set(check.entry.id, check);
-  };
-  // Checks that ask for documents end last. The report has the order of the plan.
-  const inOrder = (): readonly ExaminedCheck[] => plan.selected.flatMap(({ id }) => latest.get(id) ?? []);
-
-  keep(await examineChecks(plan.selected));
-  let lookBegan = began;
-  while (canLookAgain && findingTimes && !isOver() && timeLeft() > 0) {
-    const times = { timeLeft: timeLeft(), lastLookTook: clock.now() - lookBegan };
-    const canBlock = inOrder().filter(({ entry }) => !isAfterPin(entry, options.pin));
-    const look = nextLook(canBlock, findingTimes, evidence.tables, { failOn, ...times });
-    if (!look) break;
-    const blocking = blockingSoFar(options, evidence, inOrder());
-    if (blocking.isFinal) break;
-    yield {
-      type: 'settle',
-      unsettled: look.unsettled,
-      until: new Date(deadline).toISOString(),
-      on: awaited(options, evidence, inOrder()),
-      blocks: blocking.findings.map(({ on, text }) => `${formatRef(on)}: ${text}`),
-    };
-    await waitWithoutLimit(look.wait, options, clock, signal);
-    if (signal.aborted) break;
-
-    lookBegan = clock.now();
-    const restore = evidence.checkpoint();
-    const isNewEvidence = await evidence.lookAgain(look.resources, look.documents);
-    // All verdicts of a report rest on the same evidence. So checks without a problem are examined again too.
-    const affected =
-      isNewEvidence && !isOver() ? plan.selected.filter(({ check }) => readsAnyOf(check, look, evidence.reader)) : [];
-    findingTimes.beginLook(affected.map(({ id }) => id));
-    const examined = await examineChecks(affected);
-    if (isOver()) {
-      // A look that is cut short has gaps instead of verdicts. The look before it is better.
-      restore();
-      break;
-    }
-    keep(examined);
-    yield* listsRead(evidence, options);
-  }
-  return inOrder();
-}
-
-/** Waits for young problems. This time does not count against the time limit of the run. A signal ends the wait. */
-async function waitWithoutLimit(
-  milliseconds: number,
-  { limit }: RunOptions,
-  clock: Clock,
-  signal: AbortSignal,
-): Promise<void> {
-  limit?.pause();
-  await clock.sleep(milliseconds, signal).catch(() => {});
-  limit?.resume();
-}
-
-/** The times at which a recorded run saw its findings. Undefined if that run looked only once. */
-const recordedTimes = ({ sightings }: Source): FindingTimes | undefined =>
-  sightings && new FindingTimes(sightings.began, sightings.seen);
-
-/** When the first list was read, by the server's clock. If all lists were refused, the time is -Infinity. */
-function firstReadAt(tables: readonly Table[]): number {
-  const times = tables.map(({ at }) => at.from).filter(Number.isFinite);
-  return times.length > 0 ? Math.min(...times) : Number.NEGATIVE_INFINITY;
-}
 
 /** What the run needs and did not see, one sentence each. A run with such a sentence never passes. */
 function absentEvidence(

@@ -26,6 +26,8 @@ export interface NextLook {
   readonly resources: readonly AnyResource[];
   readonly documents: readonly AnyDocument[];
   readonly unsettled: number;
+  /** The namespaces of the open problems. Undefined stands for a problem without a namespace. */
+  readonly namespaces: ReadonlySet<string | undefined>;
 }
 
 /** What decides when to look again. */
@@ -33,8 +35,8 @@ interface LookOptions {
   readonly failOn: Threshold;
   /** How long the run can still wait, milliseconds. */
   readonly timeLeft: number;
-  /** How long the last look took, milliseconds. */
-  readonly lastLookTook: number;
+  /** The least pause, milliseconds. */
+  readonly pause: number;
 }
 
 /** Plans the next look. Undefined if another look can change no verdict. */
@@ -42,7 +44,7 @@ export function nextLook(
   examined: readonly ExaminedCheck[],
   times: FindingTimes,
   tables: readonly Table[],
-  { failOn, timeLeft, lastLookTook }: LookOptions,
+  { failOn, timeLeft, pause }: LookOptions,
 ): NextLook | undefined {
   const open = openChecks(examined, times, tables, { failOn, timeLeft });
   if (open.length === 0) return undefined;
@@ -69,10 +71,16 @@ export function nextLook(
     ...open.flatMap(({ examination }) => examination.decisionTimes),
   ];
   return {
-    wait: waitFor(Math.min(...decisionTimes) - serverTime, { timeLeft, lastLookTook }),
+    wait: waitFor(Math.min(...decisionTimes) - serverTime, { timeLeft, pause }),
     resources,
     documents,
     unsettled: unsettled.length,
+    namespaces: new Set(
+      [
+        ...unsettled.map(({ on }) => on),
+        ...open.flatMap(({ examination }) => [...examination.undecided.values()].flat()),
+      ].map(({ namespace }) => namespace),
+    ),
   };
 }
 
@@ -91,11 +99,10 @@ function customKindsOf(open: readonly ExaminedCheck[], tables: readonly Table[])
 }
 
 /** How long to wait if the next verdict can change in `untilDecision` milliseconds. */
-function waitFor(untilDecision: number, { timeLeft, lastLookTook }: Omit<LookOptions, 'failOn'>): number {
+function waitFor(untilDecision: number, { timeLeft, pause }: Omit<LookOptions, 'failOn'>): number {
   // Timestamps of the API have whole seconds. One second more makes sure that the grace is over.
   const wanted = Number.isFinite(untilDecision) ? untilDecision + 1_000 : shortestWait;
-  // A look that took long has put load on the API server. The pause is then at least as long as the look.
-  const wait = Math.max(shortestWait, lastLookTook, Math.min(longestWait, wanted));
+  const wait = Math.max(shortestWait, pause, Math.min(longestWait, wanted));
   return Math.max(0, Math.min(wait, timeLeft));
 }
 
@@ -104,7 +111,7 @@ function openChecks(
   examined: readonly ExaminedCheck[],
   times: FindingTimes,
   tables: readonly Table[],
-  { failOn, timeLeft }: Omit<LookOptions, 'lastLookTook'>,
+  { failOn, timeLeft }: Omit<LookOptions, 'pause'>,
 ): readonly ExaminedCheck[] {
   // Findings settle by the server's clock. The newest list shows the time of that clock.
   const serverTime = Math.max(...tables.map(({ at }) => at.to).filter(Number.isFinite));
@@ -148,9 +155,10 @@ const isWorthWaiting = (
   { confidence, state, severity, settles = 0 }: ObjectFinding,
   failOn: Threshold,
   deadline: number,
-): boolean => state === 'unsettled' && ((confidence === 'confirmed' && settles <= deadline) || reaches(severity, failOn));
+): boolean =>
+  state === 'unsettled' && ((confidence === 'confirmed' && settles <= deadline) || reaches(severity, failOn));
 
-const uniqueById = <T extends { readonly id: string }>(items: readonly T[]): readonly T[] => [
+export const uniqueById = <T extends { readonly id: string }>(items: readonly T[]): readonly T[] => [
   ...new Map(items.map(item => [item.id, item])).values(),
 ];
 

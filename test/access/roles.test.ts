@@ -21,8 +21,8 @@ t.test('a role has one rule for each API group and verb, sorted and without dupl
       metadata: { name: 'gate' },
       rules: [
         { apiGroups: [''], resources: ['nodes/proxy', 'pods/log'], verbs: ['get'] },
-        { apiGroups: [''], resources: ['events', 'nodes', 'pods'], verbs: ['list'] },
-        { apiGroups: ['apps'], resources: ['deployments', 'statefulsets'], verbs: ['list'] },
+        { apiGroups: [''], resources: ['events', 'nodes', 'pods'], verbs: ['list', 'watch'] },
+        { apiGroups: ['apps'], resources: ['deployments', 'statefulsets'], verbs: ['list', 'watch'] },
       ],
     },
   ]);
@@ -36,14 +36,14 @@ t.test(
       kind: 'ClusterRole',
       rules: [
         { resources: ['nodes/proxy'], verbs: ['get'] },
-        { resources: ['nodes'], verbs: ['list'] },
+        { resources: ['nodes'], verbs: ['list', 'watch'] },
       ],
     });
     t.equal(whole?.rules.length, 2);
     const mine = [
       { apiGroups: [''], resources: ['pods/log'], verbs: ['get'] },
-      { apiGroups: [''], resources: ['events', 'pods'], verbs: ['list'] },
-      { apiGroups: ['apps'], resources: ['deployments', 'statefulsets'], verbs: ['list'] },
+      { apiGroups: [''], resources: ['events', 'pods'], verbs: ['list', 'watch'] },
+      { apiGroups: ['apps'], resources: ['deployments', 'statefulsets'], verbs: ['list', 'watch'] },
     ];
     t.match(parts, [
       { kind: 'Role', metadata: { name: 'gate', namespace: 'shop' }, rules: mine },
@@ -97,7 +97,7 @@ t.test('a subject that is not a ServiceAccount is a User, whatever its name', as
 t.test('a non-resource URL has its own rule, and exec is allowed in kube-system only', async t => {
   const [whole, system] = roles(permissions({ resources: [Node], documents: [ApiServerMetrics, EtcdStatus] }), 'gate');
   t.same(whole?.rules, [
-    { apiGroups: [''], resources: ['nodes'], verbs: ['list'] },
+    { apiGroups: [''], resources: ['nodes'], verbs: ['list', 'watch'] },
     { nonResourceURLs: ['/metrics'], verbs: ['get'] },
   ]);
   t.match(system, { kind: 'Role', metadata: { namespace: 'kube-system' } });

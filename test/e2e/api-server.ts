@@ -166,7 +166,9 @@ function start(
 ): { readonly process: ChildProcess; readonly output: () => string } {
   const child = spawn(join(assets, name), args, { stdio: ['ignore', 'ignore', 'pipe'] });
   // Whatever ends the test, nothing of it stays.
-  process.once('exit', () => child.kill('SIGKILL'));
+  const kill = (): boolean => child.kill('SIGKILL');
+  process.once('exit', kill);
+  child.once('exit', () => process.off('exit', kill));
   let text = '';
   child.stderr?.on('data', chunk => {
     text = `${text}${chunk}`.slice(-4000);

@@ -14,12 +14,13 @@ import {
   programLacks,
   showLastRun,
 } from 'kubefault/sdk';
+import { crashesOnItsOwn } from './facts.ts';
 
 /** Milliseconds. Many programs crash until the database or the Service that they need has started too. */
 const timeToStart = 120_000;
 
 export default defineCheck({
-  version: 2,
+  version: 3,
   title: 'No container is in CrashLoopBackOff or crashes repeatedly',
   severity: 'high',
   profile: 'workloads',
@@ -58,14 +59,15 @@ export default defineCheck({
     'etcd/member-unhealthy': 'same-pod',
   },
 
-  examine(pod, { cannotTell, older, options, report }) {
+  examine(pod, { cannotTell, list, older, options, report }) {
     for (const status of containerStatuses(pod)) {
       const loop = crashLoopOf(status, startedAt => older(startedAt, options.flapWindow));
       if (loop === 'unknown') cannotTell('a container has just restarted, and its last termination is not reported');
       else if (loop) {
         // The grace expires two minutes after the start of the Pod, however late the latest crash was.
         const sinceStart = Date.parse(loop.since ?? '') - Date.parse(pod.status?.startTime ?? '');
-        const grace = Math.max(0, timeToStart - sinceStart) || 0;
+        const rest = Math.max(0, timeToStart - sinceStart) || 0;
+        const grace = rest > 0 && ifSeen(() => crashesOnItsOwn(pod, status, { list })) ? 0 : rest;
         const { container } = loop.data;
         report(loop.message, loop.data, {
           key: container,

@@ -45,6 +45,7 @@ export default defineContract(check, {
         look: 'kubectl logs pod/report-29454420-b -n shop -c report --tail=50',
       },
     ],
+    'fail-fourth-crash-of-new-pod': [{ on: 'Pod shop/cart-1', message: 'backOff' }],
     'fail-cron-job-changed-again': [
       {
         on: 'CronJob shop/report',
@@ -62,6 +63,7 @@ export default defineContract(check, {
     'inconclusive-statefulset-just-updated',
     'inconclusive-init-container-just-started',
     'inconclusive-within-grace',
+    'inconclusive-database-just-started',
   ],
   options: { 'pass-shorter-window': { flapWindow: '30s' } },
   healthyWithout: {

@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
 import { type Config, defaults } from '../../config/config.ts';
 import { failure, KubefaultError } from '../../errors.ts';
@@ -12,6 +11,7 @@ import { reproducible } from '../../runner/report.ts';
 import { run } from '../../runner/run.ts';
 import { unreadable } from '../../sources/live/unreadable.ts';
 import { withHistory } from '../../sources/recording/with-history.ts';
+import { KeptSources } from '../kept-sources.ts';
 import { type KindTarget, kindTarget } from '../kind-clusters.ts';
 import { listenForSignals } from '../listen.ts';
 import { type Bundle, baselinePath, loadBundle } from '../load-bundle.ts';
@@ -56,18 +56,19 @@ export async function execute(checks: readonly string[], flags: RunFlags): Promi
   }
 }
 
-/** Milliseconds between two runs of `--watch`. */
-const watchInterval = 5_000;
-
 /** Runs again and again until nothing blocks, or until a signal comes. A terminal shows only the latest report. */
 async function watch(...[checks, flags, interruption, kind]: Parameters<typeof runAndReport>): Promise<ExitCode> {
-  const { interrupted } = interruption;
-  for (;;) {
-    const exit = await runAndReport(checks, { ...flags, settle: '0s', quiet: true }, interruption, kind);
-    if (exit === 0 || exit === 2 || interruption.code() !== undefined) return exit;
-    await Promise.race([sleep(watchInterval), interrupted]);
-    if (interruption.code() !== undefined) return exit;
-    if (process.stdout.isTTY) process.stdout.write('\u001b[H\u001b[2J\u001b[3J');
+  const kept = new KeptSources();
+  try {
+    for (;;) {
+      const exit = await runAndReport(checks, { ...flags, settle: '0s', quiet: true }, interruption, kind, kept);
+      if (exit === 0 || exit === 2 || interruption.code() !== undefined) return exit;
+      await kept.waitForChange(interruption.signal);
+      if (interruption.code() !== undefined) return exit;
+      if (process.stdout.isTTY) process.stdout.write('\u001b[H\u001b[2J\u001b[3J');
+    }
+  } finally {
+    await kept.close();
   }
 }
 
@@ -77,6 +78,7 @@ async function runAndReport(
   flags: RunFlags,
   interruption: Interruption,
   kind: KindTarget | undefined,
+  kept?: KeptSources,
 ): Promise<ExitCode> {
   const bundle = await loadUnlessInterrupted(flags, interruption);
   if (!bundle) return await reportNothing(await openReports(wantedReports(flags)), interruption.code() ?? 130);
@@ -103,7 +105,18 @@ async function runAndReport(
   }
 
   const about = await bundledPlugins(plugins);
-  const setup = { flags, bundle, about, runSettings, fleet: contexts.fleet, recording, history, interruption, kind };
+  const setup = {
+    flags,
+    bundle,
+    about,
+    runSettings,
+    fleet: contexts.fleet,
+    recording,
+    history,
+    interruption,
+    kind,
+    kept,
+  };
   const runs = await inParallel(contexts.selected, context => runOnCluster(context, setup));
   const events = runs.flatMap(run => run.events);
   const problems = [...runs.flatMap(run => run.problems), ...(await writeReports(reports, events, flags))];
@@ -156,6 +169,8 @@ interface RunSetup {
   readonly history: Source | undefined;
   readonly interruption: Interruption;
   readonly kind: KindTarget | undefined;
+  /** Set for `--watch`. */
+  readonly kept: KeptSources | undefined;
 }
 
 interface FinishedRun {
@@ -171,10 +186,11 @@ function exitOf({ events }: FinishedRun): ExitCode {
 
 /** Connects to a cluster and runs the checks. `context` is undefined for the current context of the kubeconfig. */
 async function runOnCluster(context: string | undefined, setup: RunSetup): Promise<FinishedRun> {
-  const { flags, bundle, runSettings, fleet, recording, interruption, kind } = setup;
+  const { flags, bundle, runSettings, fleet, recording, interruption, kind, kept } = setup;
   const limit = new RunLimit(runSettings.runTimeout, runSettings.runTimeoutText, interruption.signal);
   try {
-    const source = recording ?? (await connect({ ...flags, context }, bundle.config, limit, kind));
+    const source =
+      recording ?? kept?.take(context) ?? (await connect({ ...flags, context }, bundle.config, limit, kind));
     return await runOnSource(source, context, setup, limit);
   } catch (error) {
     // An error of one cluster must not stop the reports of the others. This cluster gets a report too: without a new
@@ -192,13 +208,15 @@ async function runOnCluster(context: string | undefined, setup: RunSetup): Promi
 async function runOnSource(
   current: Source,
   context: string | undefined,
-  { flags, bundle, about, runSettings, fleet, history, interruption, kind }: RunSetup,
+  { flags, bundle, about, runSettings, fleet, history, interruption, kind, kept }: RunSetup,
   limit?: RunLimit,
 ): Promise<FinishedRun> {
   const { config, plugins, pending } = bundle;
   const source = history ? withHistory(current, history) : current;
   const progress = new Progress(flags.quiet ?? false, fleet ? context : undefined);
-  const evidence = new Evidence(source, runSettings.planned, runSettings.namespaces);
+  // A recording and the Pods that test the network need all namespaces.
+  const isFrugal = flags.record === undefined && !runSettings.planned.allowed.has('probe');
+  const evidence = new Evidence(source, runSettings.planned, runSettings.namespaces, isFrugal);
   const events: RunEvent[] = [];
   const problems: KubefaultError[] = [];
   try {
@@ -223,6 +241,7 @@ async function runOnSource(
       signal: interruption.signal,
       interrupted: interruption.code,
       limit,
+      isRepeated: kept !== undefined,
     })) {
       progress.show(event);
       events.push(event);
@@ -239,7 +258,7 @@ async function runOnSource(
     problems.push(error);
   } finally {
     progress.done();
-    await source.close();
+    if (!kept?.keep(context, current, evidence)) await source.close();
   }
   return { events: flags.reproducible ? reproducible(events, evidence.tables) : events, problems };
 }

@@ -8,7 +8,7 @@ import { ApiFailure, abortFailure, connectionFailure, statusFailure } from './ap
 import { CircuitBreaker } from './circuit-breaker.ts';
 import type { Connection } from './connection.ts';
 import type { Credentials } from './credentials.ts';
-import { type AnswerMemory, readBody } from './read-body.ts';
+import { type AnswerMemory, readBody, readLines } from './read-body.ts';
 import { Throttle } from './throttle.ts';
 
 export interface ClientOptions {
@@ -89,9 +89,14 @@ const longestWait = 30_000;
 
 const parallelRequests = 4;
 
+/** Milliseconds. An API server sends a bookmark every minute, so a watch that is silent for longer may be dead. */
+const longestSilence = 90_000;
+
 /** Connections that are kept open, with the credentials of the user. */
 interface Session {
   readonly dispatcher: Dispatcher;
+  /** Each watch keeps a connection of its own. */
+  readonly forWatches: Dispatcher;
   readonly headers: Credentials['headers'];
 }
 
@@ -103,6 +108,8 @@ export class ApiClient {
   readonly #connection: Connection;
   readonly #options: ClientOptions;
   readonly #throttle: Throttle;
+  /** Samples wait for kubelets, which may be silent. Other requests must not wait behind them. */
+  readonly #throttleOfSamples: Throttle;
   readonly #circuitBreaker = new CircuitBreaker();
   /** How many requests with a `timeout` of their own had no answer in time. */
   #lateAnswers = 0;
@@ -114,6 +121,7 @@ export class ApiClient {
     this.#connection = connection;
     this.#options = options;
     this.#throttle = new Throttle(parallelRequests, options.qps);
+    this.#throttleOfSamples = options.qps ? this.#throttle : new Throttle(parallelRequests);
   }
 
   /**
@@ -135,7 +143,11 @@ export class ApiClient {
     path: string,
     { isAnswer, node, timeout }: Pick<RequestDetails, 'isAnswer' | 'node' | 'timeout'>,
   ): Promise<TextResponse> {
-    const { status, content, at } = await this.#request(path, { isAnswer, node, timeout }, maxAttemptsForDocument);
+    const { status, content, at } = await this.#request(
+      path,
+      { isAnswer, node, timeout },
+      timeout === undefined ? maxAttemptsForDocument : 1,
+    );
     return { status, text: content.toString('utf8'), at };
   }
 
@@ -214,6 +226,26 @@ export class ApiClient {
   }
 
   /**
+   * Opens a watch, and returns its lines. The request is sent once, and waits for no other request.
+   *
+   * @throws ApiFailure, also while the lines are read
+   */
+  async getLines(path: string, signal: AbortSignal): Promise<AsyncIterable<string>> {
+    this.#session ??= this.#openSession();
+    const opening = this.#session;
+    const { forWatches: dispatcher, headers } = await opening;
+    const { statusCode, body } = await request(`${this.#connection.server}${path}`, {
+      dispatcher,
+      headers: { ...headers, accept: 'application/json', 'user-agent': this.#options.userAgent },
+      signal: AbortSignal.any([signal, this.#options.signal]),
+      bodyTimeout: longestSilence,
+    });
+    if (statusCode === 200) return readLines(body);
+    if (statusCode === 401) this.#endSession(opening);
+    throw statusFailure(statusCode, (await readBody(body)).toString('utf8'), undefined);
+  }
+
+  /**
    * Opens a WebSocket with the credentials of the user. The caller closes the socket.
    *
    * @throws KubefaultError if there are no credentials
@@ -239,13 +271,16 @@ export class ApiClient {
   async close(): Promise<void> {
     const session = this.#session;
     this.#session = undefined;
-    await session?.then(({ dispatcher }) => dispatcher.destroy()).catch(() => {});
+    await session
+      ?.then(({ dispatcher, forWatches }) => Promise.all([dispatcher.destroy(), forWatches.destroy()]))
+      .catch(() => {});
   }
 
   /** Sends a request. If that fails and another attempt can help, waits and sends the request again. */
   async #request(path: string, details: RequestDetails, maxAttempts: number): Promise<Response> {
     const { node } = details;
     const number = this.#circuitBreaker.nextRequest();
+    const throttle = details.timeout === undefined ? this.#throttle : this.#throttleOfSamples;
     let hasNewCredentials = false;
     for (let attempt = 1; ; attempt++) {
       let session: Promise<Session> | undefined;
@@ -264,8 +299,8 @@ export class ApiClient {
             throw error;
           });
         };
-        const response = await (details.isUrgent ? send() : this.#throttle.run(send));
-        this.#throttle.answered();
+        const response = await (details.isUrgent ? send() : throttle.run(send));
+        throttle.answered();
         this.#circuitBreaker.onAnswer(node);
         return response;
       } catch (error) {
@@ -279,7 +314,7 @@ export class ApiClient {
           this.#endSession(session);
           continue;
         }
-        if (error.reason === 'throttled') this.#throttle.slower();
+        if (error.reason === 'throttled') throttle.slower();
         const attemptsLeft = (error.reason === 'timeout' ? maxAttemptsAfterTimeout : maxAttempts) - attempt;
         const canHelp = error.isRetryable && attemptsLeft > 0 && !this.#circuitBreaker.blockedBy(number, node);
         if (!canHelp) throw error;
@@ -321,13 +356,18 @@ export class ApiClient {
     const onCertificate = (certificate: PeerCertificate): void => {
       this.#serverCertificate = certificate;
     };
-    return { headers, dispatcher: dispatcherFor(this.#connection.proxy, tls, timeout, onCertificate) };
+    const open = (connections: number | null): Dispatcher =>
+      dispatcherFor(this.#connection.proxy, tls, { timeout, connections }, onCertificate);
+    // Lists and samples have their own connections. One more stays free for an urgent request.
+    return { headers, dispatcher: open(2 * parallelRequests + 1), forWatches: open(null) };
   }
 
   /** Closes a session after its running requests. The next request opens a new session with new credentials. */
   #endSession(old: Promise<Session> | undefined): void {
     if (this.#session === old) this.#session = undefined;
-    void old?.then(({ dispatcher }) => dispatcher.close()).catch(() => {});
+    void old
+      ?.then(({ dispatcher, forWatches }) => Promise.all([dispatcher.close(), forWatches.close()]))
+      .catch(() => {});
   }
 
   /**
@@ -391,11 +431,10 @@ const isFinal = ({ status }: { readonly status: number }): boolean =>
 function dispatcherFor(
   proxy: string | undefined,
   tls: Credentials['tls'],
-  timeout: number,
+  { timeout, connections }: { readonly timeout: number; readonly connections: number | null },
   onCertificate: (certificate: PeerCertificate) => void,
 ): Dispatcher {
-  // One connection stays free for an urgent request.
-  const limits = { headersTimeout: timeout, bodyTimeout: timeout, connections: parallelRequests + 1 };
+  const limits = { headersTimeout: timeout, bodyTimeout: timeout, connections };
   const connect = { ...tls, timeout: Math.min(10_000, timeout) };
   if (proxy === undefined) {
     const open = buildConnector(connect);

@@ -14,7 +14,7 @@ import {
   nameOf,
   notRecorded,
 } from '../../evidence/document-table.ts';
-import { anytime, intervalOver, timeless } from '../../evidence/interval.ts';
+import { anytime, type Interval, intervalOver, timeless } from '../../evidence/interval.ts';
 import type { CollectRequest, Source } from '../../evidence/source.ts';
 import type { AnyObject, Collected } from '../../evidence/table.ts';
 import { APIService, isApiAbsent } from '../../resources/api-service.ts';
@@ -33,6 +33,7 @@ import type { PodsOfRun } from './own-pods/pods-of-run.ts';
 import { readPages } from './read-pages.ts';
 import { runInPod } from './run-in-pod.ts';
 import { answerOfScript, runOnNode } from './run-on-node.ts';
+import { LiveWatches } from './watches.ts';
 
 export interface LiveOptions extends KubeconfigOptions, ClientOptions {
   /** How many objects the API server sends at once. */
@@ -69,6 +70,7 @@ export class LiveSource implements Source {
   readonly target: string;
   readonly cluster: string;
   readonly notes = [];
+  readonly watches: LiveWatches;
   readonly #client: ApiClient;
   readonly #connection: Connection;
   readonly #version: string;
@@ -87,9 +89,12 @@ export class LiveSource implements Source {
   /** Does this process run in a Pod of the cluster? */
   readonly #isInCluster: boolean;
   #pods: Promise<PodsOfRun> | undefined;
+  /** The time of the server, asked once for all lists of a look. */
+  readonly #times = new WeakMap<CollectRequest, Promise<Interval>>();
 
   constructor({ client, connection, server, context, version }: OpenedClient, options: LiveOptions) {
     this.#client = client;
+    this.watches = new LiveWatches(client);
     this.#connection = connection;
     this.#options = options;
     this.#isInCluster = context === contextInCluster;
@@ -101,18 +106,26 @@ export class LiveSource implements Source {
   }
 
   async close(): Promise<void> {
+    await this.watches.close();
     await (await this.#pods)?.close();
     await this.#client.close();
   }
 
   async collect(resource: AnyResource, request: CollectRequest): Promise<Collected> {
-    if (resource.id === Cluster.id) return await this.#cluster();
+    if (resource.id === Cluster.id) return await this.#cluster(request);
     if (resource.id === APIService.id) return await this.#collectApiServices(request);
     // The members of a family are known to be installed.
     const mayBeAbsent = resource.custom && !resource.only;
     if (mayBeAbsent && (await this.#isNotInstalled(resource))) return { resource, objects: [], at: anytime };
     const { namespaces } = request;
-    const collected = withoutOwnPods(await this.#list(resource, request));
+    const only = request.only?.(resource);
+    const part = only && (await this.#listEach(only, resource, request));
+    const isPartWhole = only && part?.seen?.size === new Set(only).size;
+    const collected = withoutOwnPods(
+      isPartWhole
+        ? { resource, objects: part.objects, at: part.at, only: part.seen }
+        : await this.#list(resource, request),
+    );
     if (resource.id === Pod.id) this.#listedPods = collected.objects;
     if (resource.id === Node.id) this.#listedNodes = collected.objects;
     const isForbidden = collected.gap?.reason === 'forbidden';
@@ -266,30 +279,37 @@ export class LiveSource implements Source {
    * Returns the object `Cluster` with the version of the API server. The version is already known. The request only
    * gives the present time of the server, because checks compare the ages of objects with this time.
    */
-  async #cluster(): Promise<Collected> {
+  async #cluster(request: CollectRequest): Promise<Collected> {
     const object = decode(Cluster, { metadata: { name: 'cluster' }, version: this.#version });
-    const at = await this.#client.getJson('/version').then(
-      response => response.at,
-      () => anytime,
-    );
-    return { resource: Cluster, objects: [object], at };
+    return { resource: Cluster, objects: [object], at: await this.#timeOf(request).catch(() => anytime) };
+  }
+
+  #timeOf(request: CollectRequest): Promise<Interval> {
+    const time = this.#times.get(request) ?? this.#client.getJson('/version').then(({ at }) => at);
+    this.#times.set(request, time);
+    return time;
   }
 
   /** Lists a resource in one namespace, or in the whole cluster. A failure becomes a gap. */
-  async #list(resource: AnyResource, { keeps, pool }: CollectRequest, namespace?: string): Promise<Collected> {
+  async #list(resource: AnyResource, request: CollectRequest, namespace?: string): Promise<Collected> {
+    const { keeps, pool, mayLag = false } = request;
+    const path = listPath(resource, namespace);
+    const watched = await this.watches.objectsAt(path, mayLag);
     for (let attempt = 0; ; attempt++) {
       const objects: AnyObject[] = [];
       const reader = new ListReader(resource, keeps, pool);
       try {
+        if (watched) return { resource, objects: watched, at: await this.#timeOf(request) };
         const list = {
           resource,
-          path: listPath(resource, namespace),
+          path,
           canBeProtobuf: messageOf(resource) !== undefined && !this.#onlyAsJson.has(resource.id),
           pageSize: this.#pageSize,
         };
-        const at = await readPages(this.#client, list, page => {
+        const { at, resourceVersion } = await readPages(this.#client, list, page => {
           for (const object of reader.read(page)) objects.push(object);
         });
+        if (resourceVersion) await this.watches.listed({ resource, path, keeps, objects, resourceVersion });
         return { resource, objects, at };
       } catch (error) {
         if (error instanceof ApiFailure && error.reason === 'expired' && attempt < maxRestarts) continue;
@@ -321,8 +341,8 @@ export class LiveSource implements Source {
   }
 }
 
-/** Milliseconds for a document of a sample. Such a document is short, and a run reads many of them. */
-const timeForSample = 10_000;
+/** Milliseconds for a document of a sample. Such a document is short, and a run must not wait for silent kubelets. */
+const timeForSample = 3_000;
 
 /** The answer for a machine that only a privileged Pod could read. A document can accept this answer. */
 const notAllowed = { status: 403, text: 'needs --allow privileged-pods' };

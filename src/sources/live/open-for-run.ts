@@ -109,13 +109,14 @@ function watchingEtcd(live: Source, client: ApiClient, onLost: () => void): Sour
       if (--waiting === 0) clearInterval(timer);
     }
   }
-  const { kind, target, cluster, notes, customKinds } = live;
+  const { kind, target, cluster, notes, customKinds, watches } = live;
   return {
     kind,
     target,
     cluster,
     notes,
     customKinds,
+    watches,
     collect: (resource, request) => watched(live.collect(resource, request)),
     read: request => watched(live.read(request)),
     close: () => live.close(),
@@ -125,13 +126,14 @@ function watchingEtcd(live: Source, client: ApiClient, onLost: () => void): Sour
 /** Gives checks the answer that /readyz gave at the start. A later look asks again. */
 function withReadyz(live: Source, readyz: Readyz): Source {
   let isUsed = false;
-  const { kind, target, cluster, notes, customKinds } = live;
+  const { kind, target, cluster, notes, customKinds, watches } = live;
   return {
     kind,
     target,
     cluster,
     notes,
     customKinds,
+    watches,
     collect: (resource, request) => live.collect(resource, request),
     async read(request) {
       if (isUsed || request.document.id !== ApiServerReadyz.id) return await live.read(request);

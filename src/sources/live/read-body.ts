@@ -44,3 +44,21 @@ export async function readBody(body: AsyncIterable<Buffer>, memory = new AnswerM
   }
   return memory.ofSize(size);
 }
+
+/**
+ * Reads an answer line by line.
+ *
+ * @throws ApiFailure if a line is too large, or if the answer ends within a line
+ */
+export async function* readLines(body: AsyncIterable<Buffer>): AsyncGenerator<string> {
+  const decoder = new TextDecoder();
+  let rest = '';
+  for await (const chunk of body) {
+    const [first = '', ...others] = decoder.decode(chunk, { stream: true }).split('\n');
+    const lines = [rest + first, ...others];
+    rest = lines.pop() ?? '';
+    if (rest.length > largestBody) throw new ApiFailure('too-large', `a line is larger than ${largestBody} bytes`);
+    yield* lines.filter(line => line !== '');
+  }
+  if (rest !== '') throw new ApiFailure('truncated', 'the answer ends within a line');
+}

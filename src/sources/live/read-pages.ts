@@ -53,10 +53,14 @@ class PageRequests {
 /**
  * Reads all pages of a list. The API server prepares the next page while `onPage` decodes a page.
  *
- * @returns when the API server answered the first page. All pages show the cluster at this time.
+ * @returns when the API server answered the first page, and its resourceVersion. All pages show the cluster at this time.
  * @throws ApiFailure; Malformed
  */
-export async function readPages(client: ApiClient, list: ListToRead, onPage: (page: Page) => void): Promise<Interval> {
+export async function readPages(
+  client: ApiClient,
+  list: ListToRead,
+  onPage: (page: Page) => void,
+): Promise<{ readonly at: Interval; readonly resourceVersion: string | undefined }> {
   const requests = new PageRequests(client, list);
   const usedTokens = new Set<string>();
   let resourceVersion: string | undefined;
@@ -94,7 +98,7 @@ export async function readPages(client: ApiClient, list: ListToRead, onPage: (pa
       throw new ApiFailure('truncated', `the server has ${remaining} more items, but sent no continue token`);
     memory.free();
     otherMemory.free();
-    return firstAt;
+    return { at: firstAt, resourceVersion };
   }
 }
 

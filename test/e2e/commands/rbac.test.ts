@@ -12,9 +12,9 @@ t.test('the role of a selection lists what its checks read, and Nodes', async t 
     kind: 'ClusterRole',
     metadata: { name: 'gate' },
     rules: [
-      { apiGroups: [''], resources: ['nodes', 'pods', 'services'], verbs: ['list'] },
-      { apiGroups: ['apps'], resources: ['daemonsets', 'deployments'], verbs: ['list'] },
-      { apiGroups: ['discovery.k8s.io'], resources: ['endpointslices'], verbs: ['list'] },
+      { apiGroups: [''], resources: ['nodes', 'pods', 'services'], verbs: ['list', 'watch'] },
+      { apiGroups: ['apps'], resources: ['daemonsets', 'deployments'], verbs: ['list', 'watch'] },
+      { apiGroups: ['discovery.k8s.io'], resources: ['endpointslices'], verbs: ['list', 'watch'] },
     ],
   });
 });
@@ -40,19 +40,19 @@ t.test('the role grants the permissions that documents need, in their namespaces
     parse((await withoutStack(t, [...args, ...more])).stdout).rules;
   t.same(await rulesOf('--allow', 'node-proxy'), [
     { apiGroups: [''], resources: ['nodes/proxy', 'pods/log'], verbs: ['get'] },
-    { apiGroups: [''], resources: ['events', 'nodes', 'pods'], verbs: ['list'] },
+    { apiGroups: [''], resources: ['events', 'nodes', 'pods'], verbs: ['list', 'watch'] },
   ]);
   t.same(await rulesOf(), [
     { apiGroups: [''], resources: ['pods/log'], verbs: ['get'] },
-    { apiGroups: [''], resources: ['events', 'nodes', 'pods'], verbs: ['list'] },
+    { apiGroups: [''], resources: ['events', 'nodes', 'pods'], verbs: ['list', 'watch'] },
   ]);
-  t.same(await rulesOf('--deny', 'logs,events'), [{ apiGroups: [''], resources: ['nodes'], verbs: ['list'] }]);
+  t.same(await rulesOf('--deny', 'logs,events'), [{ apiGroups: [''], resources: ['nodes'], verbs: ['list', 'watch'] }]);
 });
 
 t.test('a recording needs every built-in resource, and the documents of its checks', async t => {
   const { stdout } = await withoutStack(t, ['rbac', '--no-config', '--record', 'node/not-ready']);
   const { rules } = parse(stdout);
-  t.match(rules[0], { apiGroups: [''], verbs: ['list'] });
+  t.match(rules[0], { apiGroups: [''], verbs: ['list', 'watch'] });
   for (const resource of ['configmaps', 'nodes', 'pods', 'services']) t.ok(rules[0].resources.includes(resource));
   t.ok(rules.some(({ resources }: any) => resources.includes('cronjobs')));
   t.notMatch(stdout, /\*|- secrets|\/proxy/);

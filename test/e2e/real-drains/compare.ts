@@ -27,7 +27,8 @@ export async function compareDrains(seeds: readonly number[]): Promise<readonly 
   try {
     const options = ['--leader-elect=false', '--secure-port=0', '--kube-api-qps=500', '--kube-api-burst=500'];
     api.component('kube-scheduler', [...options, '--pod-max-in-unschedulable-pods-duration=1s']);
-    api.component('kube-controller-manager', [...options, '--controllers=*,-node-lifecycle-controller']);
+    // The Nodes send no heartbeats. The node controller still has to taint a cordoned Node.
+    api.component('kube-controller-manager', [...options, '--node-monitor-grace-period=1h']);
     const clusters = seeds.map(randomCluster);
     for (const [name, value] of Object.entries(priorityClasses))
       await api.admin('POST', '/apis/scheduling.k8s.io/v1/priorityclasses', { metadata: { name }, value });

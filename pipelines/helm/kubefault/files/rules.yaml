@@ -22,6 +22,7 @@
     - services
   verbs:
     - list
+    - watch
 - apiGroups:
     - acme.cert-manager.io
   resources:
@@ -29,6 +30,7 @@
     - orders
   verbs:
     - list
+    - watch
 - apiGroups:
     - admissionregistration.k8s.io
   resources:
@@ -36,36 +38,42 @@
     - validatingwebhookconfigurations
   verbs:
     - list
+    - watch
 - apiGroups:
     - agent.k8s.elastic.co
   resources:
     - agents
   verbs:
     - list
+    - watch
 - apiGroups:
     - apiextensions.crossplane.io
   resources:
     - compositeresourcedefinitions
   verbs:
     - list
+    - watch
 - apiGroups:
     - apiextensions.k8s.io
   resources:
     - customresourcedefinitions
   verbs:
     - list
+    - watch
 - apiGroups:
     - apiregistration.k8s.io
   resources:
     - apiservices
   verbs:
     - list
+    - watch
 - apiGroups:
     - apm.k8s.elastic.co
   resources:
     - apmservers
   verbs:
     - list
+    - watch
 - apiGroups:
     - apps
   resources:
@@ -76,6 +84,7 @@
     - statefulsets
   verbs:
     - list
+    - watch
 - apiGroups:
     - argoproj.io
   resources:
@@ -86,18 +95,21 @@
     - rollouts
   verbs:
     - list
+    - watch
 - apiGroups:
     - autoscaling
   resources:
     - horizontalpodautoscalers
   verbs:
     - list
+    - watch
 - apiGroups:
     - autoscaling.k8s.io
   resources:
     - verticalpodautoscalers
   verbs:
     - list
+    - watch
 - apiGroups:
     - batch
   resources:
@@ -105,12 +117,14 @@
     - jobs
   verbs:
     - list
+    - watch
 - apiGroups:
     - beat.k8s.elastic.co
   resources:
     - beats
   verbs:
     - list
+    - watch
 - apiGroups:
     - ceph.rook.io
   resources:
@@ -120,6 +134,7 @@
     - cephobjectstores
   verbs:
     - list
+    - watch
 - apiGroups:
     - cert-manager.io
   resources:
@@ -129,12 +144,14 @@
     - issuers
   verbs:
     - list
+    - watch
 - apiGroups:
     - certificates.k8s.io
   resources:
     - certificatesigningrequests
   verbs:
     - list
+    - watch
 - apiGroups:
     - cluster.x-k8s.io
   resources:
@@ -145,42 +162,49 @@
     - machines
   verbs:
     - list
+    - watch
 - apiGroups:
     - controlplane.cluster.x-k8s.io
   resources:
     - kubeadmcontrolplanes
   verbs:
     - list
+    - watch
 - apiGroups:
     - coordination.k8s.io
   resources:
     - leases
   verbs:
     - list
+    - watch
 - apiGroups:
     - crd.projectcalico.org
   resources:
     - felixconfigurations
   verbs:
     - list
+    - watch
 - apiGroups:
     - discovery.k8s.io
   resources:
     - endpointslices
   verbs:
     - list
+    - watch
 - apiGroups:
     - eks.amazonaws.com
   resources:
     - nodeclasses
   verbs:
     - list
+    - watch
 - apiGroups:
     - elasticsearch.k8s.elastic.co
   resources:
     - elasticsearches
   verbs:
     - list
+    - watch
 - apiGroups:
     - external-secrets.io
   resources:
@@ -191,6 +215,7 @@
     - secretstores
   verbs:
     - list
+    - watch
 - apiGroups:
     - fluxcd.controlplane.io
   resources:
@@ -199,6 +224,7 @@
     - resourcesets
   verbs:
     - list
+    - watch
 - apiGroups:
     - gateway.networking.k8s.io
   resources:
@@ -213,12 +239,14 @@
     - udproutes
   verbs:
     - list
+    - watch
 - apiGroups:
     - helm.toolkit.fluxcd.io
   resources:
     - helmreleases
   verbs:
     - list
+    - watch
 - apiGroups:
     - image.toolkit.fluxcd.io
   resources:
@@ -227,12 +255,14 @@
     - imageupdateautomations
   verbs:
     - list
+    - watch
 - apiGroups:
     - install.istio.io
   resources:
     - istiooperators
   verbs:
     - list
+    - watch
 - apiGroups:
     - kafka.strimzi.io
   resources:
@@ -245,18 +275,21 @@
     - kafkausers
   verbs:
     - list
+    - watch
 - apiGroups:
     - karpenter.azure.com
   resources:
     - aksnodeclasses
   verbs:
     - list
+    - watch
 - apiGroups:
     - karpenter.k8s.aws
   resources:
     - ec2nodeclasses
   verbs:
     - list
+    - watch
 - apiGroups:
     - karpenter.sh
   resources:
@@ -264,6 +297,7 @@
     - nodepools
   verbs:
     - list
+    - watch
 - apiGroups:
     - keda.sh
   resources:
@@ -271,18 +305,21 @@
     - scaledobjects
   verbs:
     - list
+    - watch
 - apiGroups:
     - kibana.k8s.elastic.co
   resources:
     - kibanas
   verbs:
     - list
+    - watch
 - apiGroups:
     - kustomize.toolkit.fluxcd.io
   resources:
     - kustomizations
   verbs:
     - list
+    - watch
 - apiGroups:
     - kyverno.io
   resources:
@@ -291,12 +328,14 @@
     - updaterequests
   verbs:
     - list
+    - watch
 - apiGroups:
     - logstash.k8s.elastic.co
   resources:
     - logstashes
   verbs:
     - list
+    - watch
 - apiGroups:
     - longhorn.io
   resources:
@@ -305,12 +344,14 @@
     - volumes
   verbs:
     - list
+    - watch
 - apiGroups:
     - metrics.k8s.io
   resources:
     - nodes
   verbs:
     - list
+    - watch
 - apiGroups:
     - monitoring.coreos.com
   resources:
@@ -320,6 +361,7 @@
     - thanosrulers
   verbs:
     - list
+    - watch
 - apiGroups:
     - networking.istio.io
   resources:
@@ -330,6 +372,7 @@
     - virtualservices
   verbs:
     - list
+    - watch
 - apiGroups:
     - networking.k8s.io
   resources:
@@ -338,18 +381,21 @@
     - networkpolicies
   verbs:
     - list
+    - watch
 - apiGroups:
     - node.k8s.io
   resources:
     - runtimeclasses
   verbs:
     - list
+    - watch
 - apiGroups:
     - notification.toolkit.fluxcd.io
   resources:
     - receivers
   verbs:
     - list
+    - watch
 - apiGroups:
     - pkg.crossplane.io
   resources:
@@ -362,6 +408,7 @@
     - providers
   verbs:
     - list
+    - watch
 - apiGroups:
     - policies.kyverno.io
   resources:
@@ -375,12 +422,14 @@
     - validatingpolicies
   verbs:
     - list
+    - watch
 - apiGroups:
     - policy
   resources:
     - poddisruptionbudgets
   verbs:
     - list
+    - watch
 - apiGroups:
     - postgresql.cnpg.io
   resources:
@@ -393,6 +442,7 @@
     - subscriptions
   verbs:
     - list
+    - watch
 - apiGroups:
     - rbac.authorization.k8s.io
   resources:
@@ -402,24 +452,28 @@
     - roles
   verbs:
     - list
+    - watch
 - apiGroups:
     - sailoperator.io
   resources:
     - istios
   verbs:
     - list
+    - watch
 - apiGroups:
     - scheduling.k8s.io
   resources:
     - priorityclasses
   verbs:
     - list
+    - watch
 - apiGroups:
     - security.istio.io
   resources:
     - authorizationpolicies
   verbs:
     - list
+    - watch
 - apiGroups:
     - source.toolkit.fluxcd.io
   resources:
@@ -430,6 +484,7 @@
     - ocirepositories
   verbs:
     - list
+    - watch
 - apiGroups:
     - storage.k8s.io
   resources:
@@ -439,6 +494,7 @@
     - volumeattachments
   verbs:
     - list
+    - watch
 - apiGroups:
     - velero.io
   resources:
@@ -449,3 +505,4 @@
     - schedules
   verbs:
     - list
+    - watch

@@ -1,0 +1,11 @@
+/** A part of the evidence that an examination has read. A later look finds out whether the part has changed. */
+export interface Dependency {
+  isStale: boolean;
+  /** What a fact for `derive` has read. A fact can read more at any time, because it can return functions. */
+  readonly parts?: Set<Dependency>;
+}
+
+export function isAnyStale(dependencies: ReadonlySet<Dependency>): boolean {
+  for (const { isStale, parts } of dependencies) if (isStale || (parts && isAnyStale(parts))) return true;
+  return false;
+}

@@ -1,0 +1,218 @@
+import type { Source } from '../evidence/source.ts';
+import type { Table } from '../evidence/table.ts';
+import { Cluster } from '../resources/cluster.ts';
+import { formatRef } from '../resources/to-ref.ts';
+import type { RunEvent } from '../results/event.ts';
+import { awaited } from './awaited.ts';
+import { blockingSoFar, isBlocked } from './blocking.ts';
+import type { Evidence } from './collect.ts';
+import { type ExaminedCheck, examine } from './examine.ts';
+import { isAfterPin } from './exemptions.ts';
+import { FindingTimes } from './finding-times.ts';
+import { QuietParts } from './quiet-parts.ts';
+import type { Registered } from './registry.ts';
+import type { Clock, RunOptions } from './run-options.ts';
+import { type NextLook, nextLook, readsAnyOf, uniqueById } from './settle.ts';
+
+/** `began` is the time at which the run began to read. */
+interface Times {
+  readonly began: number;
+  readonly deadline: number;
+  readonly clock: Clock;
+}
+
+/** Milliseconds. One change usually comes with others, such as a Pod with its EndpointSlice and its Deployment. */
+const timeForBurst = 50;
+
+/** Without watches, the pause between two looks grows by this factor, up to this many milliseconds. */
+const [growthOfPause, longestPause] = [1.5, 30_000];
+
+/** How often a run tries to prove that its lists are current, after its time is over. */
+const maxConfirmations = 3;
+
+/**
+ * Examines all checks, and returns the last examination of each check. While young problems can change a verdict, the
+ * run waits for a change or for the end of a grace, and examines again.
+ */
+export async function* examineUntilSettled(
+  options: RunOptions,
+  evidence: Evidence,
+  { began, deadline, clock }: Times,
+  listsRead: () => Iterable<RunEvent>,
+): AsyncGenerator<RunEvent, readonly ExaminedCheck[]> {
+  const { failOn, source, settle = 0 } = options;
+  // A recording cannot be read again. But the recording has the times at which its run saw the findings.
+  const canWait = source.kind === 'live' && settle > 0;
+  const times = canWait ? new FindingTimes(firstReadAt(evidence.tables)) : recordedTimes(source);
+  evidence.findingTimes = times;
+  const looks = new Looks(options, evidence);
+  await looks.first();
+  const changes = new Changes(source);
+  let [lookTook, pause, dueAt, failures] = [clock.now() - began, 0, Infinity, 0];
+  try {
+    while (!looks.isOver) {
+      const timeLeft = deadline - clock.now();
+      const canBlock = looks.examined.filter(({ entry }) => !isAfterPin(entry, options.pin));
+      const next =
+        canWait && times && timeLeft > 0 && nextLook(canBlock, times, evidence.tables, { failOn, timeLeft, pause });
+      const blocking = next ? blockingSoFar(options, evidence, looks.examined) : undefined;
+      if (!next || blocking?.isFinal) {
+        // A run that is repeated until nothing blocks needs the proof only for its last round.
+        const needsProof =
+          evidence.lagging.size > 0 && !(options.isRepeated && isBlocked(options, evidence, looks.examined));
+        if (!needsProof || failures++ === maxConfirmations) break;
+        if (await looks.again({ resources: [], documents: [] }, 'confirm')) failures = 0;
+        else await clock.sleep(1_000, looks.signal).catch(() => {});
+        if (!looks.isOver) yield* listsRead();
+        continue;
+      }
+      yield {
+        type: 'settle',
+        unsettled: next.unsettled,
+        until: new Date(deadline).toISOString(),
+        on: awaited(options, evidence, looks.examined),
+        blocks: blocking?.findings.map(({ on, text }) => `${formatRef(on)}: ${text}`) ?? [],
+      };
+      evidence.watch();
+      // A look that took long has put load on the API server, or on this machine.
+      dueAt = Math.min(dueAt, clock.now() + Math.min(timeLeft, Math.max(next.wait, lookTook)));
+      options.limit?.pause();
+      const isChanged = await changes.wait(next, { dueAt, rest: Math.min(lookTook, 1_000), clock }, looks.signal);
+      options.limit?.resume();
+      if (looks.signal.aborted) break;
+
+      const lookBegan = clock.now();
+      const isDue = !isChanged || lookBegan >= dueAt;
+      if (isDue && evidence.causesLoad(next.resources))
+        pause = Math.min(longestPause, Math.max(pause, 2_000) * growthOfPause);
+      if (isDue) dueAt = Infinity;
+      await looks.again(next, isDue ? 'due' : 'early');
+      lookTook = clock.now() - lookBegan;
+      if (!looks.isOver) yield* listsRead();
+    }
+  } finally {
+    changes.stop();
+  }
+  return looks.examined;
+}
+
+/** The looks of a run at its evidence, and the latest examination of each check. */
+class Looks {
+  readonly signal: AbortSignal;
+  readonly #options: RunOptions;
+  readonly #evidence: Evidence;
+  readonly #latest = new Map<string, ExaminedCheck>();
+  /** Most runs look once, and need not note what each check has read. */
+  #quietParts: QuietParts | undefined;
+
+  constructor(options: RunOptions, evidence: Evidence) {
+    this.signal = options.signal ?? new AbortController().signal;
+    this.#options = options;
+    this.#evidence = evidence;
+  }
+
+  get isOver(): boolean {
+    return this.signal.aborted || this.#options.limit?.reached !== undefined;
+  }
+
+  /** In the order of the plan. */
+  get examined(): readonly ExaminedCheck[] {
+    return this.#options.plan.selected.flatMap(({ id }) => this.#latest.get(id) ?? []);
+  }
+
+  async first(): Promise<void> {
+    this.#keep(await this.#examine(this.#options.plan.selected));
+  }
+
+  /**
+   * Looks again. Returns false if the evidence could not be read, so that the look before stays.
+   *
+   * - `early`: something has changed. Only watched lists are read.
+   * - `due`: the pause is over. Other lists and documents are read too, and the look can confirm a finding.
+   * - `confirm`: the run is about to end. Each watch has to prove that it has missed nothing.
+   */
+  async again(open: Pick<NextLook, 'resources' | 'documents'>, kind: 'early' | 'due' | 'confirm'): Promise<boolean> {
+    const evidence = this.#evidence;
+    const { resources, documents } = kind === 'due' ? open : { resources: [], documents: [] };
+    const watched = [...evidence.watched, ...(kind === 'confirm' ? evidence.lagging : [])];
+    const clock =
+      watched.length > 0 && evidence.tables.some(({ resource }) => resource.id === Cluster.id) ? [Cluster] : [];
+    const read = { resources: uniqueById([...resources, ...watched, ...clock]), documents };
+    const restore = evidence.checkpoint();
+    const isNew = (await evidence.lookAgain(read.resources, documents, kind !== 'confirm')) && !this.isOver;
+    // All verdicts of a report rest on the same evidence. So checks without a problem are examined again too.
+    const affected = isNew
+      ? this.#options.plan.selected.filter(({ check }) => readsAnyOf(check, read, evidence.reader))
+      : [];
+    if (kind === 'due') evidence.findingTimes?.beginLook(affected.map(({ id }) => id));
+    this.#quietParts ??= new QuietParts();
+    const examined = await this.#examine(affected);
+    // A look that is cut short has gaps instead of verdicts. The look before it is better.
+    if (this.isOver) restore();
+    else this.#keep(examined);
+    return isNew;
+  }
+
+  #keep(examined: readonly ExaminedCheck[]): void {
+    for (const check of examined) this.#latest.set(check.entry.id, check);
+  }
+
+  /** If checks miss the objects of other namespaces, these are listed, and the checks are examined again. */
+  async #examine(checks: readonly Registered[]): Promise<readonly ExaminedCheck[]> {
+    const evidence = this.#evidence;
+    const { findingTimes } = evidence;
+    const options = { ...this.#options, evidence, signal: this.signal, findingTimes, quietParts: this.#quietParts };
+    const examined: ExaminedCheck[] = [];
+    for await (const check of examine(checks, options)) examined.push(check);
+    const resources = await evidence.listMissed();
+    const affected = checks.filter(({ check }) => readsAnyOf(check, { resources, documents: [] }, evidence.reader));
+    return resources.length > 0 ? [...examined, ...(await this.#examine(affected))] : examined;
+  }
+}
+
+/** Notes where the watches have seen changes since the last look began. */
+class Changes {
+  readonly stop: () => void;
+  /** The namespaces with changes, by the id of the resource. */
+  readonly #noted = new Map<string, Set<string | undefined>>();
+  #onNoted = (): void => {};
+
+  constructor({ watches }: Source) {
+    const note: Parameters<NonNullable<Source['watches']>['onChange']>[0] = ({ id }, namespace) => {
+      this.#noted.set(id, (this.#noted.get(id) ?? new Set<string | undefined>()).add(namespace));
+      this.#onNoted();
+    };
+    this.stop = watches?.onChange(note) ?? (() => {});
+  }
+
+  /** Waits until the next look is due, or until a change can have ended a problem: then returns true. `rest` is the least pause. */
+  async wait(
+    { resources, namespaces }: NextLook,
+    { dueAt, rest, clock }: { readonly dueAt: number; readonly rest: number; readonly clock: Clock },
+    signal: AbortSignal,
+  ): Promise<boolean> {
+    const restedAt = clock.now() + rest;
+    const changed = new AbortController();
+    const matters = (namespace: string | undefined): boolean => namespaces.has(namespace) || namespaces.has(undefined);
+    this.#onNoted = () => {
+      if (resources.some(({ id }) => [...(this.#noted.get(id) ?? [])].some(matters))) changed.abort();
+    };
+    this.#onNoted();
+    await clock.sleep(Math.max(0, dueAt - clock.now()), AbortSignal.any([signal, changed.signal])).catch(() => {});
+    this.#onNoted = () => {};
+    if (changed.signal.aborted)
+      await clock.sleep(Math.max(timeForBurst, restedAt - clock.now()), signal).catch(() => {});
+    this.#noted.clear();
+    return changed.signal.aborted;
+  }
+}
+
+/** The times at which a recorded run saw its findings. Undefined if that run looked only once. */
+const recordedTimes = ({ sightings }: Source): FindingTimes | undefined =>
+  sightings && new FindingTimes(sightings.began, sightings.seen);
+
+/** When the first list was read, by the server's clock. If all lists were refused, the time is -Infinity. */
+function firstReadAt(tables: readonly Table[]): number {
+  const times = tables.map(({ at }) => at.from).filter(Number.isFinite);
+  return times.length > 0 ? Math.min(...times) : Number.NEGATIVE_INFINITY;
+}
