@@ -118,7 +118,7 @@ export async function compare({
 const forRecordedServer = ['--skip', 'access/api-server-cert-*'];
 
 /** No kubelet answers for a log. Nobody serves metrics, and the addresses of the API servers are made up. */
-const forRealServer = [
+export const forRealServer = [
   '--deny',
   'logs',
   '--skip',

@@ -1,5 +1,5 @@
 import { messageOf } from '../src/decoding/protobuf-schema.ts';
-import { startApiServer } from '../test/e2e/api-server.ts';
+import { type ApiServer, startApiServer } from '../test/e2e/api-server.ts';
 import type { KubernetesObject } from '../test/healthy/kubernetes-object.ts';
 import { clusterOf } from './cluster/cluster.ts';
 import { recordedAt } from './cluster/time.ts';
@@ -11,19 +11,22 @@ import type { BenchmarkServer } from './start-server.ts';
 const leftOut = ['/apis/apiregistration.k8s.io/v1/apiservices', '/apis/metrics.k8s.io/v1beta1/nodes'];
 
 /** Milliseconds for which the Leases of Nodes count as renewed. */
-const mostTime = 600_000;
+const mostTime = 1_800_000;
 
 /**
  * Starts a real API server with a cluster of that many Pods. Needs `etcd` and `kube-apiserver` in the folder that
  * KUBEBUILDER_ASSETS names.
  */
-export async function startRealServer(pods: number): Promise<BenchmarkServer> {
+export async function startRealServer(
+  pods: number,
+  change: (object: KubernetesObject) => KubernetesObject = object => object,
+): Promise<BenchmarkServer & Pick<ApiServer, 'admin'>> {
   const objects = [...clusterOf(pods)]
     .flatMap(lists => Object.entries(lists))
     .flatMap(([path, made]) =>
       leftOut.includes(path)
         ? []
-        : made.map(object => ({ ...object, apiVersion: apiVersionIn(path), kind: kinds[path] ?? '' })),
+        : made.map(object => change({ ...object, apiVersion: apiVersionIn(path), kind: kinds[path] ?? '' })),
     );
   const api = await startApiServer({ args: ['--watch-cache=true', '--service-cluster-ip-range=10.96.0.0/12'] });
   try {
@@ -47,6 +50,7 @@ export async function startRealServer(pods: number): Promise<BenchmarkServer> {
       podBytes,
       requests: async () => undefined,
       stop: api.stop,
+      admin: api.admin,
     };
   } catch (error) {
     await api.stop();

@@ -55,6 +55,10 @@ export class DocumentTable {
     return { value: undefined, gap, at: anytime };
   }
 
+  has(want: DocumentRequest): boolean {
+    return this.#read.has(nameOf(want));
+  }
+
   /** Says that no more documents will be added. From now on, a missing document is a gap. */
   close(): void {
     this.#closed = true;

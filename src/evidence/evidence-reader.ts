@@ -1,9 +1,10 @@
 import type { AnyDocument } from '../documents/document.ts';
+import { EventsOf } from '../documents/events-of.ts';
 import { type AnyResource, groupOf, kindOf, type Ref } from '../resources/resource.ts';
 import type { Where } from '../resources/where.ts';
 import type { Gap } from '../results/gap.ts';
 import type { Dependency } from './dependency.ts';
-import { type DocumentRequest, DocumentTable } from './document-table.ts';
+import { type DocumentRequest, DocumentTable, type Read } from './document-table.ts';
 import { GapError, type GapObserver, observeGaps, setObserver, throwGap } from './gap-error.ts';
 import { anytime, type Interval, intervalOver, timeless } from './interval.ts';
 import type { AnyObject, Table } from './table.ts';
@@ -118,6 +119,8 @@ export class EvidenceReader {
   #listener: ReadListener = { beforeList: () => {}, beforeDocument: () => {}, wasRead: () => {}, missing: () => {} };
 
   readonly #families: ReadonlyMap<string, FamilyMembers>;
+  /** The list of events, if it is as new as the other evidence. */
+  events: Table | undefined;
   /** If set, gets what is read. */
   dependencies: Set<Dependency> | undefined;
 
@@ -193,8 +196,8 @@ export class EvidenceReader {
     const table = this.#declaredTable(resource);
     this.dependencies?.add(table.dependencyOn(where.namespace ?? where.owner?.namespace));
     const objects = this.#onRead ? this.#noteGap(() => table.list(where)) : table.list(where);
-    // A run does not read a thousand empty lists of custom kinds again. Their age must not blur the time.
-    if (table.objects.length > 0 || !(resource.family || resource.only)) this.#listener.wasRead(table.at);
+    // An empty list of a custom kind can be old, or have no time at all. That must not blur the time of other evidence.
+    if (table.objects.length > 0 || !(resource.family || resource.custom)) this.#listener.wasRead(table.at);
     this.#onRead?.({ at: 'list', resource, where, found: objects.length });
     return objects;
   }
@@ -217,7 +220,7 @@ export class EvidenceReader {
   #readDocument(want: DocumentRequest): unknown {
     this.#listener.beforeDocument(want.document);
     this.dependencies?.add(this.#documents.dependencyOn(want.document));
-    const read = this.#documents.find(want);
+    const read = this.#fromListOfEvents(want) ?? this.#documents.find(want);
     if (!read) {
       this.#listener.missing(want);
       throw documentNeeded;
@@ -229,6 +232,16 @@ export class EvidenceReader {
     this.#listener.wasRead(read.at);
     this.#onRead?.({ at: 'document', want });
     return read.value;
+  }
+
+  /** Saves a request for each object with a finding. Undefined: the document has to be read. */
+  #fromListOfEvents(want: DocumentRequest): Pick<Read, 'value' | 'gap' | 'at'> | undefined {
+    const { document, key } = want;
+    const table = document.id === EventsOf.id ? this.events : undefined;
+    const { namespace = 'default' } = table ? (key as Ref) : {};
+    if (!table?.isWhole(namespace) || this.#documents.has(want)) return undefined;
+    this.dependencies?.add(table.dependencyOn(namespace));
+    return { value: table.eventsAbout(key as Ref), gap: undefined, at: table.at };
   }
 
   /** The list of a resource. Throws if the check does not declare the resource. */

@@ -5,7 +5,11 @@ export class GapError extends Error {
   override readonly name = 'GapError';
   readonly gap: Gap;
   constructor(gap: Gap) {
+    // A run can meet thousands of gaps, and nobody reads their stacks.
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = 0;
     super(gap.detail);
+    Error.stackTraceLimit = stackTraceLimit;
     this.gap = gap;
   }
 }

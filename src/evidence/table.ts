@@ -1,5 +1,5 @@
 import { groupBy } from '../group-by.ts';
-import type { AnyResource, Labels, Metadata, Ref } from '../resources/index.ts';
+import type { AnyResource, Event, Labels, Metadata, Ref } from '../resources/index.ts';
 import { matches } from '../resources/matches.ts';
 import type { Where } from '../resources/where.ts';
 import type { Gap } from '../results/gap.ts';
@@ -109,9 +109,27 @@ export class Table {
     return dependency;
   }
 
+  /** Can `list` answer for this namespace? Without a namespace: for all namespaces. */
+  isWhole(namespace?: string): boolean {
+    return this.#isListed(namespace) && !this.gapIn(namespace);
+  }
+
+  #isListed(namespace: string | undefined): boolean {
+    return !this.only || (namespace !== undefined && this.only.has(namespace));
+  }
+
+  /** The events about an object, if this is the list of events. */
+  eventsAbout({ kind, namespace = 'default', name }: Ref): readonly AnyObject[] {
+    const subjectOf = (event: AnyObject): string => {
+      const { involvedObject: about } = event as Event;
+      return `${about?.kind} ${event.metadata.namespace}/${about?.name}`;
+    };
+    return this.#index('involvedObject', subjectOf).get(refKey({ kind, namespace, name })) ?? [];
+  }
+
   /** Throws if a check reads a namespace that was not asked for. The run then lists it, and examines again. */
   #assertListed(namespace: string | undefined): void {
-    if (!this.only || (namespace !== undefined && this.only.has(namespace))) return;
+    if (this.#isListed(namespace)) return;
     this.missed.add(namespace);
     const { id, plural } = this.resource;
     throwGap({ of: id, reason: 'interrupted', detail: `the ${plural} of other namespaces were not read` });

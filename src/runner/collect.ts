@@ -1,10 +1,11 @@
 import type { AnyDocument } from '../documents/document.ts';
+import { EventsOf } from '../documents/events-of.ts';
 import { type DocumentRequest, DocumentTable, documentGap, nameOf } from '../evidence/document-table.ts';
 import { EvidenceReader, type FamilyMembers, type ReadStep } from '../evidence/evidence-reader.ts';
 import { anytime } from '../evidence/interval.ts';
 import type { Source } from '../evidence/source.ts';
 import { type Collected, Table } from '../evidence/table.ts';
-import { Cluster, CustomResourceDefinition } from '../resources/index.ts';
+import { Cluster, CustomResourceDefinition, Event } from '../resources/index.ts';
 import type { AnyResource } from '../resources/resource.ts';
 import type { Gap } from '../results/gap.ts';
 import { installedResources, membersOf } from './custom-kinds.ts';
@@ -38,6 +39,8 @@ export class Evidence {
   #fetched = new Map<string, number>();
   #families: ReadonlyMap<string, FamilyMembers> = new Map();
   #reader: EvidenceReader | undefined;
+  /** True once a look has wanted the events of single objects again, without the list of all events. */
+  #areEventsOld = false;
 
   /** The resources whose lists come from a watch that may have missed changes. Such lists must not let a run pass. */
   lagging: ReadonlySet<AnyResource> = new Set();
@@ -74,6 +77,7 @@ export class Evidence {
    */
   get reader(): EvidenceReader {
     this.#reader ??= new EvidenceReader([...this.#tables.values()], this.documents, this.#families);
+    this.#reader.events = this.#areEventsOld ? undefined : this.#tables.get(Event.id);
     return this.#reader;
   }
 
@@ -225,6 +229,7 @@ export class Evidence {
     const hasNewGap = lists.some(({ gap, resource }) => gap && !this.#tables.get(resource.id)?.gap);
     if (hasNewGap) return false;
     const kinds = new Set(documents.map(({ id }) => id));
+    this.#areEventsOld = !resources.some(({ id }) => id === Event.id) && (this.#areEventsOld || kinds.has(EventsOf.id));
     this.documents = this.documents.without(kinds);
     this.#fetched = new Map([...this.#fetched].filter(([id]) => !kinds.has(id)));
     const definitions = this.#tables.get(CustomResourceDefinition.id)?.objects;

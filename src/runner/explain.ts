@@ -112,8 +112,7 @@ function objectsOf({ tables }: Evidence, index: ObjectIndex): ClusterObjects {
     selectedBy: ({ kind, namespace, labels }) =>
       index
         .tablesOf({ kind })
-        // `list` throws if the namespace has a gap.
-        .filter(table => !table.gapIn(namespace))
+        .filter(table => table.isWhole(namespace))
         .flatMap(table => table.list({ namespace, labels }).map(toRef)),
   };
 }

@@ -22,8 +22,9 @@ const lists = `
 
 t.test('with the role of an earlier version, no new check blocks because of a missing permission', t => {
   const known = new Set(lists.trim().split(/\s+/));
-  const byDefault = Object.entries(builtin.checks).filter(([, check]) =>
-    check.profile !== 'rehearsal' && needs(check).every(capability => allowedByDefault.includes(capability)),
+  const byDefault = Object.entries(builtin.checks).filter(
+    ([, check]) =>
+      check.profile !== 'rehearsal' && needs(check).every(capability => allowedByDefault.includes(capability)),
   );
   const lacking = byDefault.flatMap(([id, check]) => {
     // A refused custom kind does not block: see test/custom-resources.

@@ -21,7 +21,7 @@ import { allowClient } from './repair.ts';
 const confidence = 'suspected';
 
 export default defineCheck({
-  version: 2,
+  version: 3,
   title: 'No NetworkPolicy blocks a Pod from a Service that the Pod is configured to reach',
   severity: 'medium',
   profile: 'workloads',
@@ -48,11 +48,13 @@ export default defineCheck({
   causedBy: { 'network/network-policy-isolates-service': 'related' },
 
   examine(pod, { get, list, report, skip }) {
-    if (list(NetworkPolicy).length === 0) return skip('no NetworkPolicy exists');
     const { containers = [], initContainers = [], hostNetwork } = pod.spec ?? {};
+    const needed = servicesNeededBy(pod, [...initContainers, ...containers], { get });
+    if ([pod.metadata, ...needed].every(({ namespace }) => list(NetworkPolicy, { namespace }).length === 0))
+      return skip('no NetworkPolicy exists in its namespace, or beside its Services');
     if (hostNetwork) return skip('uses hostNetwork');
     if (!pod.status?.podIPs?.length) return skip('has no IP address yet');
-    for (const ref of servicesNeededBy(pod, [...initContainers, ...containers], { get })) {
+    for (const ref of needed) {
       const service = get(Service, ref);
       if (!service || Object.keys(service.spec?.selector ?? {}).length === 0) continue;
       const servers = selectedPods(service, { list }).filter(isLive);

@@ -131,9 +131,8 @@ export class ClusterModel {
   remove(pod: PodInfo): void {
     const { node, requests } = pod;
     if (!node) return;
-    this.#noteNewRoom(node);
+    if (node.change !== 'lost') this.#noteNewRoom(node);
     this.#move(pod, undefined, requests);
-    this.set(pod, 'isReady', false);
   }
 
   /** Puts a Pod on a Node. The Pod is not Ready yet. */
@@ -142,9 +141,13 @@ export class ClusterModel {
   }
 
   #move(pod: PodInfo, to: NodeInfo | undefined, requests: Requests): void {
-    const before = { node: pod.node, requests: pod.requests };
+    const { node, requests: before, isReady } = pod;
     relocate(pod, to, requests);
-    this.#undo.push(() => relocate(pod, before.node, before.requests));
+    pod.isReady = false;
+    this.#undo.push(() => {
+      relocate(pod, node, before);
+      pod.isReady = isReady;
+    });
   }
 
   /** Adds a Node like this Node. The copy has only the Pods of DaemonSets, and static Pods. */

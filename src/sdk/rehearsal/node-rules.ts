@@ -67,23 +67,23 @@ function reaches({ metadata, spec }: PersistentVolume, node: Node): boolean {
 export const reachOf = ({ metadata, spec }: PersistentVolume): string =>
   spec?.nodeAffinity || zoneLabels.flat().some(key => metadata.labels?.[key]) ? metadata.name : '';
 
-const hostPortsOf = perPart((spec: NonNullable<Pod['spec']>) =>
-  lastingContainers(spec)
-    .flatMap(({ ports = [] }) => ports)
-    .flatMap(({ containerPort, hostPort, protocol = 'TCP', hostIP }) => {
-      const port = hostPort || (spec.hostNetwork && containerPort);
-      return port ? [{ port: `${port}/${protocol}`, address: hostIP || '0.0.0.0' }] : [];
-    }),
-);
+function hostPortsOf(spec: Pod['spec']): readonly { readonly port: string; readonly address: string }[] {
+  const found = [];
+  for (const { ports = [] } of lastingContainers(spec))
+    for (const { containerPort, hostPort, protocol = 'TCP', hostIP } of ports) {
+      const port = hostPort || (spec?.hostNetwork && containerPort);
+      if (port) found.push({ port: `${port}/${protocol}`, address: hostIP || '0.0.0.0' });
+    }
+  return found;
+}
 
 /** Two Pods clash if they have the same port and protocol, and the same address or all addresses. */
 export const hostPortFilters = ({ spec }: Pod): readonly Filter[] =>
-  (spec ? hostPortsOf(spec) : []).map(({ port, address }) => {
+  hostPortsOf(spec).map(({ port, address }) => {
     const obstacle: Obstacle = { rule: 'host-port', text: `hostPort ${port} is in use` };
     const clashes = (other: { readonly port: string; readonly address: string }): boolean =>
       other.port === port && (other.address === address || [address, other.address].includes('0.0.0.0'));
-    return ({ pods }) =>
-      [...pods].some(({ pod }) => pod.spec && hostPortsOf(pod.spec).some(clashes)) ? obstacle : undefined;
+    return ({ pods }) => ([...pods].some(({ pod }) => hostPortsOf(pod.spec).some(clashes)) ? obstacle : undefined);
   });
 
 /** https://kubernetes.io/docs/concepts/storage/storage-limits/ */

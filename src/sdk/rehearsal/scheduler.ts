@@ -27,6 +27,8 @@ export interface NewPod {
   readonly requests: Requests;
   readonly volumes: readonly PersistentVolume[];
   readonly shape: Shape;
+  /** True if other Pods matter only by the room that they take. */
+  readonly isPlain: boolean;
 }
 
 /** What Pods with the same requests and the same rules for Nodes share. */
@@ -62,6 +64,7 @@ export class Scheduler {
   readonly #lookups: SchedulerLookups;
   readonly #topology: Topology;
   readonly #shapes = new Map<Requests, Map<string, Shape>>();
+  readonly #numbers = new Map<string, number>();
   readonly #lowestPriority: number;
 
   constructor(model: ClusterModel, lookups: SchedulerLookups) {
@@ -77,29 +80,34 @@ export class Scheduler {
     const requests = pod === old.pod ? old.requests : this.model.requestsOf(pod, old.home.node);
     const volumes = this.#lookups.volumesOf(pod);
     const { nodeSelector, affinity, tolerations } = pod.spec ?? {};
-    const parts = [nodeSelector, affinity?.nodeAffinity, tolerations].map(part => part && jsonOf(part));
-    const key = [...parts, ...volumes.map(reachOf)].join('\n');
+    const parts = [nodeSelector, affinity?.nodeAffinity, tolerations].map(part => part && this.#numberOf(jsonOf(part)));
+    const key = `${parts} ${volumes.map(reachOf)}`;
     const shapes = this.#shapes.get(requests) ?? new Map<string, Shape>();
     const shape = shapes.get(key) ?? { open: [], searched: 0, toleratesCordon: toleratesCordon(pod) };
     this.#shapes.set(requests, shapes.set(key, shape));
-    return { pod, requests, volumes, shape };
+    const isPlain = volumes.length === 0 && !this.#topology.concerns(pod) && hostPortFilters(pod).length === 0;
+    return { pod, requests, volumes, shape, isPlain };
+  }
+
+  /** A short name for a long text. */
+  #numberOf(text: string): number {
+    const number = this.#numbers.get(text) ?? this.#numbers.size;
+    this.#numbers.set(text, number);
+    return number;
   }
 
   /** At most `most` Nodes that pass all filters now. The work does not grow with Nodes that were full from the start. */
   feasibleNodes(wanted: NewPod, most: number): readonly NodeInfo[] {
     const { withNewRoom } = this.model;
     const filters = this.#filtersFor(wanted);
-    const passes = (node: NodeInfo): boolean =>
-      !closedFor(wanted, node) &&
-      lackingColumn(wanted.requests, node.free) === undefined &&
-      filters.every(filter => !filter(node));
     const found: NodeInfo[] = [];
     for (const node of withNewRoom)
-      if (found.length < most && passes(node) && !obstacleOn(node.node, wanted.pod, wanted.volumes)) found.push(node);
+      if (found.length < most && passes(wanted, node, filters) && !obstacleOn(node.node, wanted.pod, wanted.volumes))
+        found.push(node);
     for (let i = 0; found.length < most; i++) {
       const node = wanted.shape.open[i] ?? this.#nextOpen(wanted);
       if (!node) break;
-      if (!withNewRoom.has(node) && passes(node)) found.push(node);
+      if (passes(wanted, node, filters) && !withNewRoom.has(node)) found.push(node);
     }
     return found;
   }
@@ -126,7 +134,8 @@ export class Scheduler {
     };
   }
 
-  #filtersFor({ pod, volumes }: NewPod): readonly Filter[] {
+  #filtersFor({ pod, volumes, isPlain }: NewPod): readonly Filter[] {
+    if (isPlain) return [];
     const { csiNodeOf, volumesOf } = this.#lookups;
     const ofVolumes = csiNodeOf && volumes.length > 0 ? [attachLimitFilter(volumes, volumesOf, csiNodeOf)] : [];
     return [...this.#topology.filtersFor(pod), ...hostPortFilters(pod), ...ofVolumes];
@@ -171,6 +180,12 @@ export class Scheduler {
       return true;
     });
   }
+}
+
+function passes(wanted: NewPod, node: NodeInfo, filters: readonly Filter[]): boolean {
+  if (closedFor(wanted, node) || lackingColumn(wanted.requests, node.free) !== undefined) return false;
+  for (const filter of filters) if (filter(node)) return false;
+  return true;
 }
 
 const closedFor = ({ shape }: NewPod, { change }: NodeInfo): Obstacle | undefined =>

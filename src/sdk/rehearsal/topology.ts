@@ -66,6 +66,13 @@ export class Topology {
     this.#labelsOfNamespace = labelsOfNamespace;
   }
 
+  /** Has the Pod a rule about other Pods, or may another Pod have a rule about it? */
+  concerns({ metadata, spec }: Pod): boolean {
+    this.#repellers ??= this.#findRepellers();
+    const hasRules = spec?.affinity?.podAffinity || spec?.affinity?.podAntiAffinity || spec?.topologySpreadConstraints;
+    return Boolean(hasRules) || this.#repellers.has(metadata.namespace) || this.#repellers.has(undefined);
+  }
+
   /** The filters for a new Pod. They are valid until a Pod moves. */
   filtersFor(pod: Pod): readonly Filter[] {
     return [...this.#spread(pod), ...this.#affinity(pod), ...this.#antiAffinity(pod)];
