@@ -57,7 +57,7 @@ export function placeOf(
   const known = find(on);
   // A Pod that waits for a Node can name Nodes that are reserved for other Pods. Their problems do not matter to the
   // Pod.
-  const relevant = related.filter(ref => !isReservedFrom(known, find(ref)));
+  const relevant = related.filter(ref => ref.kind !== 'Node' || !isReservedFrom(known, find(ref)));
   const owners = new Set<string>();
   for (let owner = ownerOf(known); owner && !owners.has(formatRef(owner)); owner = ownerOf(find(owner)))
     owners.add(formatRef(owner));

@@ -46,6 +46,7 @@ export const common = new Set([
   'resources',
   'securityContext',
   'ports',
+  'hostIPs',
 ]);
 
 type Json = { [field: string]: unknown };

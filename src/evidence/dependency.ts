@@ -5,7 +5,7 @@ export interface Dependency {
   readonly parts?: Set<Dependency>;
 }
 
-export function isAnyStale(dependencies: ReadonlySet<Dependency>): boolean {
+export function isAnyStale(dependencies: Iterable<Dependency>): boolean {
   for (const { isStale, parts } of dependencies) if (isStale || (parts && isAnyStale(parts))) return true;
   return false;
 }

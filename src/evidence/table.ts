@@ -23,9 +23,11 @@ interface Candidates {
   readonly satisfies: number;
 }
 
-/** The positions of the objects of one namespace. */
-interface Range {
-  readonly namespace: string | undefined;
+/** The positions of the objects of some namespaces that follow each other. */
+export interface Section {
+  /** Stays the same from look to look, unless namespaces come or go. */
+  readonly key: string;
+  readonly namespaces: readonly (string | undefined)[];
   readonly start: number;
   readonly end: number;
 }
@@ -58,7 +60,7 @@ export class Table {
   readonly missed = new Set<string | undefined>();
   readonly #byName: ReadonlyMap<string, ReadonlyMap<string, AnyObject>>;
   readonly #indexes: Map<string, Index>;
-  #ranges: readonly Range[] | undefined;
+  #sections: ReadonlyMap<number, readonly Section[]> | undefined;
   /** By namespace. Undefined stands for the whole list. */
   readonly #dependencies = new Map<string | undefined, Dependency>();
 
@@ -87,16 +89,14 @@ export class Table {
     }
   }
 
-  /** The namespaces whose objects begin within these positions. The objects of a namespace follow each other. */
-  rangesFrom(from: number, to: number): readonly Range[] {
-    if (!this.#ranges) {
-      let end = 0;
-      this.#ranges = [...groupBy(this.objects, inNamespace)].map(([namespace, { length }]) => {
-        end += length;
-        return { namespace, start: end - length, end };
-      });
-    }
-    return this.#ranges.filter(({ start }) => start >= from && start < to);
+  /** The sections that begin within these positions. */
+  sectionsFrom(from: number, to: number): readonly Section[] {
+    this.#sections ??= groupBy(sectionsOf(this.objects), ({ start }) => Math.floor(start / objectsOfSection));
+    const [first, last] = [from, Math.min(to, this.objects.length)].map(at => Math.floor(at / objectsOfSection));
+    const found: Section[] = [];
+    for (let i = first ?? 0; i <= (last ?? 0); i++)
+      for (const section of this.#sections.get(i) ?? []) if (section.start >= from && section.start < to) found.push(section);
+    return found;
   }
 
   /** Stands for the objects of a namespace, or without a namespace for all objects. */
@@ -242,6 +242,31 @@ export class Table {
     this.#indexes.set(name, index);
     return index;
   }
+}
+
+const objectsOfSection = 200;
+
+/** Small namespaces share a section. Their names decide where a section begins, so that new objects move no border. */
+function sectionsOf(objects: readonly AnyObject[]): readonly Section[] {
+  const counts = [...groupBy(objects, inNamespace)].map(([namespace, { length }]) => ({ namespace, length }));
+  const together = 2 ** Math.max(0, Math.round(Math.log2((objectsOfSection * counts.length) / objects.length)));
+  const sections: { namespaces: (string | undefined)[]; start: number; end: number }[] = [];
+  for (const { namespace, length } of counts) {
+    const last = sections.at(-1);
+    const start = last?.end ?? 0;
+    if (last && scatter(namespace ?? '') % together !== 0) {
+      last.namespaces.push(namespace);
+      last.end += length;
+    } else sections.push({ namespaces: [namespace], start, end: start + length });
+  }
+  return sections.map(section => ({ ...section, key: section.namespaces.join() }));
+}
+
+/** A number that differs for similar names. */
+export function scatter(name: string): number {
+  let sum = 0;
+  for (let i = 0; i < name.length; i++) sum = (sum * 31 + name.charCodeAt(i)) % 1_000_003;
+  return sum;
 }
 
 function byName(objects: readonly AnyObject[]): ReadonlyMap<string, ReadonlyMap<string, AnyObject>> {

@@ -4,26 +4,24 @@ import { type DocumentRequest, DocumentTable, documentGap, nameOf } from '../evi
 import { EvidenceReader, type FamilyMembers, type ReadStep } from '../evidence/evidence-reader.ts';
 import { anytime } from '../evidence/interval.ts';
 import type { Source } from '../evidence/source.ts';
-import { type Collected, Table } from '../evidence/table.ts';
-import { Cluster, CustomResourceDefinition, Event } from '../resources/index.ts';
+import { type Collected, scatter, Table } from '../evidence/table.ts';
+import { Cluster, CustomResourceDefinition, Event, Pod } from '../resources/index.ts';
 import type { AnyResource } from '../resources/resource.ts';
 import type { Gap } from '../results/gap.ts';
 import { installedResources, membersOf } from './custom-kinds.ts';
 import type { FindingTimes } from './finding-times.ts';
 import { capabilityOf, type Plan } from './plan.ts';
 
-/** A number that differs for similar names. Sorted by this number, a sample has documents of many namespaces. */
-const scatter = (name: string): number => {
-  let sum = 0;
-  for (let i = 0; i < name.length; i++) sum = (sum * 31 + name.charCodeAt(i)) % 1_000_003;
-  return sum;
-};
-
 /** One list of all namespaces costs less than the lists of more namespaces than these. */
 const mostSingleNamespaces = 5;
 
 /** Each watch keeps a connection open. Custom kinds beyond this number are listed again if a problem needs them. */
 const mostWatchedKinds = 50;
+
+interface NewLists {
+  readonly lists: readonly Collected[];
+  readonly mayLag: boolean;
+}
 
 /** Everything that a run has read, with its gaps. */
 export class Evidence {
@@ -35,7 +33,7 @@ export class Evidence {
   /** The namespaces of `-n`. Undefined: all namespaces. */
   readonly namespaces: readonly string[] | undefined;
   #tables = new Map<string, Table>();
-  /** How many documents of each kind were fetched. `lookAgain` sets the count of a kind back to 0. */
+  /** How many documents of each kind were fetched. `accept` sets the count of a kind back to 0. */
   #fetched = new Map<string, number>();
   #families: ReadonlyMap<string, FamilyMembers> = new Map();
   #reader: EvidenceReader | undefined;
@@ -162,7 +160,9 @@ export class Evidence {
     const request = { namespaces, only, mayLag, keeps: this.#plan.keeps, pool: new Map<string, object>() };
     const watched = resources.filter(resource => mayLag && this.#source.watches?.covers(resource));
     this.lagging = new Set([...this.lagging, ...watched]);
-    return Promise.all(resources.map(resource => this.#source.collect(resource, request)));
+    // The pages of a list come one after another, so the longest list has to begin first.
+    const ordered = resources.toSorted((a, b) => Number(b.id === Pod.id) - Number(a.id === Pod.id));
+    return Promise.all(ordered.map(resource => this.#source.collect(resource, request)));
   }
 
   /** Keeps these lists in place of earlier lists of the same resources. */
@@ -175,7 +175,7 @@ export class Evidence {
   /** Reads the documents that are not read yet. If a kind of document is over its budget, the document is a gap. */
   async fetch(wants: readonly DocumentRequest[]): Promise<void> {
     const missing = new Map(wants.filter(want => !this.documents.find(want)).map(want => [nameOf(want), want]));
-    // Sorted, so that every run reads the same documents before the budget is spent.
+    // Sorted, so that every run reads the same documents before the budget is spent. A sample is scattered over the namespaces.
     const sorted = [...missing]
       .map(([name, want]) => ({ name, want, rank: want.document.isSample ? scatter(name) : 0 }))
       .toSorted((a, b) => a.rank - b.rank || (a.name < b.name ? -1 : 1))
@@ -214,22 +214,22 @@ export class Evidence {
     };
   }
 
+  /** Reads these lists for another look. The evidence changes only with `accept`. */
+  async readAgain(resources: readonly AnyResource[], mayLag: boolean): Promise<NewLists> {
+    return { lists: await this.#collect(resources, mayLag), mayLag };
+  }
+
   /**
-   * Reads these lists again. Forgets these kinds of documents, so that they are read again when a check asks for them.
+   * Takes new lists. Forgets these kinds of documents, so that they are read again when a check asks for them.
    *
    * Returns false if one of the lists cannot be read now. All evidence of the last look then stays, because a gap would
    * hide findings that are already proven.
    */
-  async lookAgain(
-    resources: readonly AnyResource[],
-    documents: readonly AnyDocument[],
-    mayLag: boolean,
-  ): Promise<boolean> {
-    const lists = await this.#collect(resources, mayLag);
+  async accept({ lists, mayLag }: NewLists, documents: readonly AnyDocument[]): Promise<boolean> {
     const hasNewGap = lists.some(({ gap, resource }) => gap && !this.#tables.get(resource.id)?.gap);
     if (hasNewGap) return false;
     const kinds = new Set(documents.map(({ id }) => id));
-    this.#areEventsOld = !resources.some(({ id }) => id === Event.id) && (this.#areEventsOld || kinds.has(EventsOf.id));
+    this.#areEventsOld = !lists.some(({ resource }) => resource.id === Event.id) && (this.#areEventsOld || kinds.has(EventsOf.id));
     this.documents = this.documents.without(kinds);
     this.#fetched = new Map([...this.#fetched].filter(([id]) => !kinds.has(id)));
     const definitions = this.#tables.get(CustomResourceDefinition.id)?.objects;

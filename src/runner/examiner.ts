@@ -1,7 +1,7 @@
 import type { DocumentRequest } from '../evidence/document-table.ts';
 import { DocumentNeeded, type EvidenceReader, ExaminationReads } from '../evidence/evidence-reader.ts';
 import { GapError } from '../evidence/gap-error.ts';
-import type { AnyObject, Table } from '../evidence/table.ts';
+import type { AnyObject, Section, Table } from '../evidence/table.ts';
 import { groupBy } from '../group-by.ts';
 import { kindOf, type Pod, type Ref } from '../resources/index.ts';
 import { formatRef, toRef } from '../resources/to-ref.ts';
@@ -13,6 +13,7 @@ import type { Examination, ObjectFinding } from './examination.ts';
 import type { ExamineOptions } from './examine-options.ts';
 import { FindingBuilder } from './finding-builder.ts';
 import { documentsOf, enrichesOf, readsOf, subjectsOf } from './plan.ts';
+import { isValid } from './quiet-parts.ts';
 import { Interrupted, runInSandbox } from './sandbox.ts';
 import { Misuse, Subject, type SubjectKey, Undecided } from './subject.ts';
 
@@ -183,24 +184,26 @@ export class Examiner implements Examination {
       });
     if (!this.#options.quietParts) examineRange(from, Math.min(to, objects.length));
     else
-      for (const { namespace, start, end } of table.rangesFrom(from, to))
-        this.#examineUnlessQuiet(table, namespace, () => examineRange(start, end));
+      for (const section of table.sectionsFrom(from, to))
+        this.#examineUnlessQuiet(table, section, () => examineRange(section.start, section.end));
   }
 
-  /** Examines the objects of a namespace, unless the check had nothing to say about the same evidence. */
-  #examineUnlessQuiet(table: Table, namespace: string | undefined, examine: () => void): void {
+  /** Examines the objects of a section, unless the check had nothing to say about the same evidence. */
+  #examineUnlessQuiet(table: Table, { key, namespaces }: Section, examine: () => void): void {
     const { id, quietParts } = this.#options;
-    const key = `${id} ${table.resource.id} ${namespace}`;
-    let part = quietParts?.find(key, table.at.to);
-    if (!part) {
+    const known = quietParts?.of(`${id} ${table.resource.id}`);
+    let part = known?.get(key);
+    if (!part || !isValid(part, table.at.to)) {
       const outer = { examined: this.examined, skipped: this.#skipped, remarks: this.#remarks };
-      const dependencies = new Set([table.dependencyOn(namespace)]);
+      const dependencies = new Set(namespaces.map(namespace => table.dependencyOn(namespace)));
       [this.examined, this.#skipped, this.#reads.expires] = [0, new Map(), Number.POSITIVE_INFINITY];
       this.#evidence.dependencies = dependencies;
       examine();
       this.#evidence.dependencies = undefined;
-      part = { examined: this.examined, skipped: this.#skipped, dependencies, expires: this.#reads.expires };
-      if (this.#remarks === outer.remarks) quietParts?.keep(key, part);
+      const { expires } = this.#reads;
+      part = { examined: this.examined, skipped: [...this.#skipped], dependencies: [...dependencies], expires };
+      if (this.#remarks === outer.remarks) known?.set(key, part);
+      else known?.delete(key);
       [this.examined, this.#skipped] = [outer.examined, outer.skipped];
     }
     this.examined += part.examined;

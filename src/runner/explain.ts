@@ -28,12 +28,21 @@ interface ExplainOptions extends Pick<RunOptions, 'plan' | 'settings' | 'pending
   readonly results: readonly CheckResult[];
 }
 
+/** A run explains the same findings on the same evidence while it decides whether to wait, and again for its report. */
+const placedOn = new WeakMap<Evidence['reader'], WeakMap<ExaminedCheck, readonly PlacedFinding[]>>();
+
 /** Finds which findings of a run explain others. */
 export function explain(run: ExplainOptions): readonly Cause[] {
   const { plan, pending = {}, results, failOn, onlyNew } = run;
   const index = new ObjectIndex(run.evidence.tables);
   const objects = objectsOf(run.evidence, index);
-  const placed = run.examined.flatMap(check => placedFindings(check, objects, index, run.settings));
+  const known = placedOn.get(run.evidence.reader) ?? new WeakMap<ExaminedCheck, readonly PlacedFinding[]>();
+  placedOn.set(run.evidence.reader, known);
+  const placed = run.examined.flatMap(check => {
+    const found = known.get(check) ?? placedFindings(check, objects, index, run.settings);
+    known.set(check, found);
+    return found;
+  });
   const placedIds = new Set(placed.map(({ finding }) => finding));
   // Findings about waivers, such as an expired waiver, come from no check and are on no object of the cluster.
   const others = results.flatMap(({ check, findings }) =>
@@ -76,10 +85,9 @@ function placedFindings(
       isWarning: (entry.check.messages[found.message] as Message | undefined)?.isWarning === true,
       podCreated: latest([found.on, ...found.related].flatMap(ref => creationOfControlledPod(ref, objects) ?? [])),
       notCausedBy,
-      place: {
-        ...placeOf(distinct(on), distinct(controller), found.related.map(distinct), objects),
+      place: Object.assign(placeOf(distinct(on), distinct(controller), found.related.map(distinct), objects), {
         supplies: found.supplies.map(ref => formatRef(distinct(ref))),
-      },
+      }),
       isNeededByOtherPods: isNeededByOtherPods(object, settings),
     };
   });
@@ -94,12 +102,19 @@ function creationOfControlledPod(ref: Ref, { find }: ClusterObjects): string | u
 /** Gives the search for causes access to the objects that the run has read. */
 function objectsOf({ tables }: Evidence, index: ObjectIndex): ClusterObjects {
   let byOwner: ReadonlyMap<string, readonly { readonly ref: Ref }[]> | undefined;
+  const linksByObject = new Map<AnyObject, Links>();
   return {
     find: distinctRef => {
-      const ref = { ...distinctRef, kind: distinctRef.kind.replace(/\..*/, '') };
+      const ref = distinctRef.kind.includes('.') ? { ...distinctRef, kind: distinctRef.kind.replace(/\..*/, '') } : distinctRef;
       const table = index.tableOf(ref);
       const object = table?.peek(ref);
-      return table && object && { object, links: () => linksOf(table, object, index) };
+      if (!table || !object) return undefined;
+      const links = (): Links => {
+        const found = linksByObject.get(object) ?? linksOf(table, object, index);
+        linksByObject.set(object, found);
+        return found;
+      };
+      return { object, links };
     },
     ownedBy: owner => {
       // Most runs never ask for owned objects. So this index is built when the first question comes.

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Source } from '../evidence/source.ts';
 import type { Table } from '../evidence/table.ts';
 import { Cluster } from '../resources/cluster.ts';
@@ -23,6 +24,9 @@ interface Times {
 
 /** Milliseconds. One change usually comes with others, such as a Pod with its EndpointSlice and its Deployment. */
 const timeForBurst = 50;
+
+/** Milliseconds in which the requests for a proof leave, before checks keep the process busy. */
+const timeToConnect = 150;
 
 /** Without watches, the pause between two looks grows by this factor, up to this many milliseconds. */
 const [growthOfPause, longestPause] = [1.5, 30_000];
@@ -61,7 +65,7 @@ export async function* examineUntilSettled(
         const needsProof =
           evidence.lagging.size > 0 && !(options.isRepeated && isBlocked(options, evidence, looks.examined));
         if (!needsProof || failures++ === maxConfirmations) break;
-        if (await looks.again({ resources: [], documents: [] }, 'confirm')) failures = 0;
+        if (await looks.again({ checks: [], resources: [], documents: [] }, 'confirm')) failures = 0;
         else await clock.sleep(1_000, looks.signal).catch(() => {});
         if (!looks.isOver) yield* listsRead();
         continue;
@@ -102,13 +106,14 @@ class Looks {
   readonly #options: RunOptions;
   readonly #evidence: Evidence;
   readonly #latest = new Map<string, ExaminedCheck>();
-  /** Most runs look once, and need not note what each check has read. */
-  #quietParts: QuietParts | undefined;
+  /** Undefined if the run cannot look again. */
+  readonly #quietParts: QuietParts | undefined;
 
   constructor(options: RunOptions, evidence: Evidence) {
     this.signal = options.signal ?? new AbortController().signal;
     this.#options = options;
     this.#evidence = evidence;
+    this.#quietParts = options.source.kind === 'live' && options.settle ? new QuietParts() : undefined;
   }
 
   get isOver(): boolean {
@@ -127,26 +132,30 @@ class Looks {
   /**
    * Looks again. Returns false if the evidence could not be read, so that the look before stays.
    *
-   * - `early`: something has changed. Only watched lists are read.
+   * - `early`: something has changed. Only watched lists are read, and only checks with a problem are examined.
    * - `due`: the pause is over. Other lists and documents are read too, and the look can confirm a finding.
    * - `confirm`: the run is about to end. Each watch has to prove that it has missed nothing.
    */
-  async again(open: Pick<NextLook, 'resources' | 'documents'>, kind: 'early' | 'due' | 'confirm'): Promise<boolean> {
+  async again(
+    open: Pick<NextLook, 'checks' | 'resources' | 'documents'>,
+    kind: 'early' | 'due' | 'confirm',
+  ): Promise<boolean> {
     const evidence = this.#evidence;
     const { resources, documents } = kind === 'due' ? open : { resources: [], documents: [] };
     const watched = [...evidence.watched, ...(kind === 'confirm' ? evidence.lagging : [])];
-    const clock =
-      watched.length > 0 && evidence.tables.some(({ resource }) => resource.id === Cluster.id) ? [Cluster] : [];
-    const read = { resources: uniqueById([...resources, ...watched, ...clock]), documents };
-    const restore = evidence.checkpoint();
-    const isNew = (await evidence.lookAgain(read.resources, documents, kind !== 'confirm')) && !this.isOver;
+    const hasClock = watched.length > 0 && evidence.tables.some(({ resource }) => resource.id === Cluster.id);
+    const read = { resources: uniqueById([...resources, ...watched, ...(hasClock ? [Cluster] : [])]), documents };
     // All verdicts of a report rest on the same evidence. So checks without a problem are examined again too.
-    const affected = isNew
-      ? this.#options.plan.selected.filter(({ check }) => readsAnyOf(check, read, evidence.reader))
-      : [];
-    if (kind === 'due') evidence.findingTimes?.beginLook(affected.map(({ id }) => id));
-    this.#quietParts ??= new QuietParts();
-    const examined = await this.#examine(affected);
+    const candidates = kind === 'early' ? open.checks : this.#options.plan.selected;
+    const affected = (): readonly Registered[] => candidates.filter(({ check }) => readsAnyOf(check, read, evidence.reader));
+    const restore = evidence.checkpoint();
+    // The proof takes a second. What is examined in this time need not be examined afterwards.
+    const meanwhile = kind === 'confirm' ? sleep(timeToConnect).then(() => this.#examine(affected())) : undefined;
+    const lists = await evidence.readAgain(read.resources, kind !== 'confirm');
+    await meanwhile;
+    const isNew = (await evidence.accept(lists, documents)) && !this.isOver;
+    if (isNew && kind === 'due') evidence.findingTimes?.beginLook(affected().map(({ id }) => id));
+    const examined = isNew ? await this.#examine(affected()) : ((await meanwhile) ?? []);
     // A look that is cut short has gaps instead of verdicts. The look before it is better.
     if (this.isOver) restore();
     else this.#keep(examined);

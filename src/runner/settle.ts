@@ -9,6 +9,7 @@ import type { Examination, ObjectFinding } from './examination.ts';
 import type { ExaminedCheck } from './examine.ts';
 import type { FindingTimes } from './finding-times.ts';
 import { documentsOf, enrichesOf, readsOf } from './plan.ts';
+import type { Registered } from './registry.ts';
 import { worstOf } from './report.ts';
 
 /**
@@ -22,6 +23,8 @@ const longestWait = 15_000;
 export interface NextLook {
   /** Milliseconds until the next look. */
   readonly wait: number;
+  /** The checks whose verdict can still change. */
+  readonly checks: readonly Registered[];
   /** The resources and documents to read again, because a verdict that can still change depends on them. */
   readonly resources: readonly AnyResource[];
   readonly documents: readonly AnyDocument[];
@@ -72,6 +75,7 @@ export function nextLook(
   ];
   return {
     wait: waitFor(Math.min(...decisionTimes) - serverTime, { timeLeft, pause }),
+    checks: open.map(({ entry }) => entry),
     resources,
     documents,
     unsettled: unsettled.length,

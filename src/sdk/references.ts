@@ -46,6 +46,8 @@ const fields = {
  * https://kubernetes.io/docs/concepts/configuration/secret/#using-a-secret
  */
 export function keyedReferences(spec: TemplateSpec, kind: keyof typeof fields): readonly KeyedReference[] {
+  // Only Pods have a token volume. The template of a workload is read seldom, and is not worth the memory.
+  if (tokenVolumeOf(spec) === undefined) return referencesIn(spec, kind);
   const references = referencesOfTemplate[kind](spec);
   const tokenVolume = references.some(({ volume }) => volume !== undefined)
     ? tokenVolumeOf(templateOf(spec))

@@ -58,8 +58,8 @@ interface RequestDetails {
   /** Memory for the answer. The next answer in this memory replaces the answer. Default: new memory. */
   readonly memory?: AnswerMemory | undefined;
   /**
-   * Milliseconds for an answer that a kubelet usually gives at once. Such a request is sent only once, and
-   * after some timeouts, no such request is sent.
+   * Milliseconds for an answer that a kubelet usually gives at once. Such a request is not repeated after a
+   * timeout, and after some timeouts, no such request is sent.
    */
   readonly timeout?: number | undefined;
   /** True: the request does not wait for other requests, which may hang. */
@@ -316,7 +316,9 @@ export class ApiClient {
         }
         if (error.reason === 'throttled') throttle.slower();
         const attemptsLeft = (error.reason === 'timeout' ? maxAttemptsAfterTimeout : maxAttempts) - attempt;
-        const canHelp = error.isRetryable && attemptsLeft > 0 && !this.#circuitBreaker.blockedBy(number, node);
+        // A kubelet that refuses the connection does so again. A later look tries once more.
+        const isKubeletDown = details.timeout !== undefined && error.reason === 'server-error';
+        const canHelp = error.isRetryable && !isKubeletDown && attemptsLeft > 0 && !this.#circuitBreaker.blockedBy(number, node);
         if (!canHelp) throw error;
         await this.#waitAfter(attempt, error, details.signal);
       }
@@ -385,7 +387,8 @@ export class ApiClient {
     const { userAgent } = this.#options;
     const timeout = details.timeout ?? this.#options.timeout;
     const signal = details.signal ?? this.#options.signal;
-    const timeoutSignal = AbortSignal.timeout(timeout);
+    const patience = details.timeout === undefined ? undefined : idleTimeout(timeout);
+    const timeoutSignal = patience?.signal ?? AbortSignal.timeout(timeout);
     try {
       const response = await request(`${server}${path}`, {
         dispatcher: session.dispatcher,
@@ -415,8 +418,21 @@ export class ApiClient {
           isKubeletTimeout: details.timeout !== undefined,
         });
       throw connectionFailure(error);
+    } finally {
+      patience?.clear();
     }
   }
+}
+
+/** A timeout that hardly counts the time in which this process is too busy to read an answer. */
+function idleTimeout(milliseconds: number): { readonly signal: AbortSignal; readonly clear: () => void } {
+  const [controller, tick] = [new AbortController(), 50];
+  let left = milliseconds;
+  const timer = setInterval(() => {
+    left -= tick;
+    if (left <= 0) controller.abort();
+  }, tick);
+  return { signal: controller.signal, clear: () => clearInterval(timer) };
 }
 
 /** Is a repeated request useless? The server understood the request and knows the user. */
