@@ -119,6 +119,8 @@ export class EvidenceReader {
   #listener: ReadListener = { beforeList: () => {}, beforeDocument: () => {}, wasRead: () => {}, missing: () => {} };
 
   readonly #families: ReadonlyMap<string, FamilyMembers>;
+  /** The latest time at which a list may have been read. */
+  readonly newest: number;
   /** The list of events, if it is as new as the other evidence. */
   events: Table | undefined;
   /** If set, gets what is read. */
@@ -132,6 +134,7 @@ export class EvidenceReader {
     onRead?: (step: ReadStep) => void,
   ) {
     this.#families = families;
+    this.newest = Math.max(...tables.map(({ at }) => at.to).filter(Number.isFinite));
     this.#documents = documents;
     this.#onRead = onRead;
     this.#tables = new Map(

@@ -23,7 +23,7 @@ export interface CollectRequest {
 export interface Watches {
   /** Watches these resources from now on. */
   start(resources: readonly AnyResource[]): void;
-  /** Is the resource watched? The answer becomes no if the API server refuses the watch. */
+  /** Is the resource watched? The answer becomes no if the watch is refused, or fails again and again. */
   covers(resource: AnyResource): boolean;
   /** Calls `listener` for each change of an object. Returns the function that ends this. */
   onChange(listener: (resource: AnyResource, namespace: string | undefined) => void): () => void;

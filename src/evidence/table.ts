@@ -95,7 +95,8 @@ export class Table {
     const [first, last] = [from, Math.min(to, this.objects.length)].map(at => Math.floor(at / objectsOfSection));
     const found: Section[] = [];
     for (let i = first ?? 0; i <= (last ?? 0); i++)
-      for (const section of this.#sections.get(i) ?? []) if (section.start >= from && section.start < to) found.push(section);
+      for (const section of this.#sections.get(i) ?? [])
+        if (section.start >= from && section.start < to) found.push(section);
     return found;
   }
 

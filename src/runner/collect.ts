@@ -229,7 +229,8 @@ export class Evidence {
     const hasNewGap = lists.some(({ gap, resource }) => gap && !this.#tables.get(resource.id)?.gap);
     if (hasNewGap) return false;
     const kinds = new Set(documents.map(({ id }) => id));
-    this.#areEventsOld = !lists.some(({ resource }) => resource.id === Event.id) && (this.#areEventsOld || kinds.has(EventsOf.id));
+    this.#areEventsOld =
+      !lists.some(({ resource }) => resource.id === Event.id) && (this.#areEventsOld || kinds.has(EventsOf.id));
     this.documents = this.documents.without(kinds);
     this.#fetched = new Map([...this.#fetched].filter(([id]) => !kinds.has(id)));
     const definitions = this.#tables.get(CustomResourceDefinition.id)?.objects;

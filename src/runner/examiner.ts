@@ -193,8 +193,8 @@ export class Examiner implements Examination {
     const { id, quietParts } = this.#options;
     const known = quietParts?.of(`${id} ${table.resource.id}`);
     let part = known?.get(key);
-    if (!part || !isValid(part, table.at.to)) {
-      const outer = { examined: this.examined, skipped: this.#skipped, remarks: this.#remarks };
+    if (!part || !isValid(part, this.#evidence.newest)) {
+      const outer = { examined: this.examined, skipped: this.#skipped, remarks: this.#remarks + this.shown.length };
       const dependencies = new Set(namespaces.map(namespace => table.dependencyOn(namespace)));
       [this.examined, this.#skipped, this.#reads.expires] = [0, new Map(), Number.POSITIVE_INFINITY];
       this.#evidence.dependencies = dependencies;
@@ -202,7 +202,7 @@ export class Examiner implements Examination {
       this.#evidence.dependencies = undefined;
       const { expires } = this.#reads;
       part = { examined: this.examined, skipped: [...this.#skipped], dependencies: [...dependencies], expires };
-      if (this.#remarks === outer.remarks) known?.set(key, part);
+      if (this.#remarks + this.shown.length === outer.remarks) known?.set(key, part);
       else known?.delete(key);
       [this.examined, this.#skipped] = [outer.examined, outer.skipped];
     }

@@ -105,7 +105,9 @@ function objectsOf({ tables }: Evidence, index: ObjectIndex): ClusterObjects {
   const linksByObject = new Map<AnyObject, Links>();
   return {
     find: distinctRef => {
-      const ref = distinctRef.kind.includes('.') ? { ...distinctRef, kind: distinctRef.kind.replace(/\..*/, '') } : distinctRef;
+      const ref = distinctRef.kind.includes('.')
+        ? { ...distinctRef, kind: distinctRef.kind.replace(/\..*/, '') }
+        : distinctRef;
       const table = index.tableOf(ref);
       const object = table?.peek(ref);
       if (!table || !object) return undefined;

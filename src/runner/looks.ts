@@ -6,6 +6,7 @@ import { formatRef } from '../resources/to-ref.ts';
 import type { RunEvent } from '../results/event.ts';
 import { awaited } from './awaited.ts';
 import { blockingSoFar, isBlocked } from './blocking.ts';
+import { Changes } from './changes.ts';
 import type { Evidence } from './collect.ts';
 import { type ExaminedCheck, examine } from './examine.ts';
 import { isAfterPin } from './exemptions.ts';
@@ -22,16 +23,13 @@ interface Times {
   readonly clock: Clock;
 }
 
-/** Milliseconds. One change usually comes with others, such as a Pod with its EndpointSlice and its Deployment. */
-const timeForBurst = 50;
-
 /** Milliseconds in which the requests for a proof leave, before checks keep the process busy. */
 const timeToConnect = 150;
 
 /** Without watches, the pause between two looks grows by this factor, up to this many milliseconds. */
 const [growthOfPause, longestPause] = [1.5, 30_000];
 
-/** How often a run tries to prove that its lists are current, after its time is over. */
+/** How often a run tries to prove that its lists are current. */
 const maxConfirmations = 3;
 
 /**
@@ -147,7 +145,8 @@ class Looks {
     const read = { resources: uniqueById([...resources, ...watched, ...(hasClock ? [Cluster] : [])]), documents };
     // All verdicts of a report rest on the same evidence. So checks without a problem are examined again too.
     const candidates = kind === 'early' ? open.checks : this.#options.plan.selected;
-    const affected = (): readonly Registered[] => candidates.filter(({ check }) => readsAnyOf(check, read, evidence.reader));
+    const affected = (): readonly Registered[] =>
+      candidates.filter(({ check }) => readsAnyOf(check, read, evidence.reader));
     const restore = evidence.checkpoint();
     // The proof takes a second. What is examined in this time need not be examined afterwards.
     const meanwhile = kind === 'confirm' ? sleep(timeToConnect).then(() => this.#examine(affected())) : undefined;
@@ -176,43 +175,6 @@ class Looks {
     const resources = await evidence.listMissed();
     const affected = checks.filter(({ check }) => readsAnyOf(check, { resources, documents: [] }, evidence.reader));
     return resources.length > 0 ? [...examined, ...(await this.#examine(affected))] : examined;
-  }
-}
-
-/** Notes where the watches have seen changes since the last look began. */
-class Changes {
-  readonly stop: () => void;
-  /** The namespaces with changes, by the id of the resource. */
-  readonly #noted = new Map<string, Set<string | undefined>>();
-  #onNoted = (): void => {};
-
-  constructor({ watches }: Source) {
-    const note: Parameters<NonNullable<Source['watches']>['onChange']>[0] = ({ id }, namespace) => {
-      this.#noted.set(id, (this.#noted.get(id) ?? new Set<string | undefined>()).add(namespace));
-      this.#onNoted();
-    };
-    this.stop = watches?.onChange(note) ?? (() => {});
-  }
-
-  /** Waits until the next look is due, or until a change can have ended a problem: then returns true. `rest` is the least pause. */
-  async wait(
-    { resources, namespaces }: NextLook,
-    { dueAt, rest, clock }: { readonly dueAt: number; readonly rest: number; readonly clock: Clock },
-    signal: AbortSignal,
-  ): Promise<boolean> {
-    const restedAt = clock.now() + rest;
-    const changed = new AbortController();
-    const matters = (namespace: string | undefined): boolean => namespaces.has(namespace) || namespaces.has(undefined);
-    this.#onNoted = () => {
-      if (resources.some(({ id }) => [...(this.#noted.get(id) ?? [])].some(matters))) changed.abort();
-    };
-    this.#onNoted();
-    await clock.sleep(Math.max(0, dueAt - clock.now()), AbortSignal.any([signal, changed.signal])).catch(() => {});
-    this.#onNoted = () => {};
-    if (changed.signal.aborted)
-      await clock.sleep(Math.max(timeForBurst, restedAt - clock.now()), signal).catch(() => {});
-    this.#noted.clear();
-    return changed.signal.aborted;
   }
 }
 

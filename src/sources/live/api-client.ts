@@ -143,11 +143,7 @@ export class ApiClient {
     path: string,
     { isAnswer, node, timeout }: Pick<RequestDetails, 'isAnswer' | 'node' | 'timeout'>,
   ): Promise<TextResponse> {
-    const { status, content, at } = await this.#request(
-      path,
-      { isAnswer, node, timeout },
-      timeout === undefined ? maxAttemptsForDocument : 1,
-    );
+    const { status, content, at } = await this.#request(path, { isAnswer, node, timeout }, maxAttemptsForDocument);
     return { status, text: content.toString('utf8'), at };
   }
 
@@ -318,7 +314,8 @@ export class ApiClient {
         const attemptsLeft = (error.reason === 'timeout' ? maxAttemptsAfterTimeout : maxAttempts) - attempt;
         // A kubelet that refuses the connection does so again. A later look tries once more.
         const isKubeletDown = details.timeout !== undefined && error.reason === 'server-error';
-        const canHelp = error.isRetryable && !isKubeletDown && attemptsLeft > 0 && !this.#circuitBreaker.blockedBy(number, node);
+        const canHelp =
+          error.isRetryable && !isKubeletDown && attemptsLeft > 0 && !this.#circuitBreaker.blockedBy(number, node);
         if (!canHelp) throw error;
         await this.#waitAfter(attempt, error, details.signal);
       }

@@ -35,6 +35,7 @@ export class Watch {
   #resourceVersion: string;
   /** What is not in `#objects` yet. Undefined stands for a deleted object. */
   readonly #changes = new Map<string, AnyObject | undefined>();
+  #failedConnections = 0;
   #running: { readonly stop: AbortController; readonly ended: Promise<void> } | undefined;
 
   constructor(client: ApiClient, list: ListToWatch, onChange: (namespace: string | undefined) => void) {
@@ -45,6 +46,11 @@ export class Watch {
     this.#objects = list.objects;
     this.#resourceVersion = list.resourceVersion;
     this.#onChange = onChange;
+  }
+
+  /** False while the watch cannot be opened again and again, or is refused. */
+  get works(): boolean {
+    return this.state !== 'refused' && this.#failedConnections < 2;
   }
 
   /** The same array as last time, if nothing has changed. */
@@ -122,8 +128,10 @@ export class Watch {
       resourceVersion: this.#resourceVersion,
       timeoutSeconds: String(seconds),
     });
+    let isOpen = false;
     try {
       const lines = await this.#client.getLines(`${this.#path}?${query}`, signal);
+      [isOpen, this.#failedConnections] = [true, 0];
       onData();
       for await (const line of lines) {
         this.#apply(line);
@@ -132,8 +140,11 @@ export class Watch {
       return true;
     } catch (error) {
       const { status = 0 } = error instanceof ApiFailure ? error : {};
-      if ([403, 404, 405].includes(status)) this.state = 'refused';
-      else if (status === 410 || error instanceof Malformed || error instanceof SyntaxError) this.state = 'lost';
+      // Some proxies answer a watch with a list.
+      const isNoWatch = error instanceof Malformed || error instanceof SyntaxError;
+      if (isNoWatch || [400, 403, 404, 405].includes(status)) this.state = 'refused';
+      else if (status === 410) this.state = 'lost';
+      if (!isOpen && !signal.aborted) this.#failedConnections++;
       return false;
     }
   }

@@ -25,7 +25,7 @@ export class LiveWatches implements Watches {
 
   covers({ id }: AnyResource): boolean {
     const own = this.#wanted.has(id) ? [...this.#watches.values()].filter(({ resource }) => resource.id === id) : [];
-    return own.length > 0 && own.every(({ state }) => state !== 'refused');
+    return own.length > 0 && own.every(({ works }) => works);
   }
 
   onChange(listener: (resource: AnyResource, namespace: string | undefined) => void): () => void {
@@ -47,7 +47,7 @@ export class LiveWatches implements Watches {
   /** The objects of a list. Undefined: the list has to be read, because no watch has all its changes. */
   async objectsAt(path: string, mayLag: boolean): Promise<readonly AnyObject[] | undefined> {
     const watch = this.#watches.get(path);
-    if (watch?.state !== 'running') return undefined;
+    if (watch?.state !== 'running' || !watch.works) return undefined;
     // A second attempt costs less than a list.
     const isUsable = mayLag || (await watch.catchUp()) || (watch.state === 'running' && (await watch.catchUp()));
     return isUsable ? watch.objects : undefined;
