@@ -1,9 +1,9 @@
 import { failure } from '../errors.ts';
-import type { Change } from '../sdk/rehearsal/change.ts';
+import type { PlannedChange } from '../sdk/settings.ts';
 import { nearestHint } from '../text/nearest.ts';
 
 /** The checks of each rehearsal. An upgrade also has the checks that read `targetVersion`. */
-export const checksOfRehearsal: Readonly<Record<Change['action'], readonly string[]>> = {
+export const checksOfRehearsal: Readonly<Record<PlannedChange['action'], readonly string[]>> = {
   drain: ['rehearsal/drain-harmful', 'rehearsal/secret-missing'],
   loss: ['rehearsal/loss-harmful', 'rehearsal/secret-missing'],
   upgrade: [
@@ -25,9 +25,9 @@ export const checksOfRehearsal: Readonly<Record<Change['action'], readonly strin
  *
  * @throws KubefaultError if a rehearsal is unknown.
  */
-export function rehearsalsIn([first, ...named]: readonly string[]): readonly Change['action'][] | undefined {
+export function rehearsalsIn([first, ...named]: readonly string[]): readonly PlannedChange['action'][] | undefined {
   if (first !== 'rehearse') return undefined;
-  const all = Object.keys(checksOfRehearsal) as Change['action'][];
+  const all = Object.keys(checksOfRehearsal) as PlannedChange['action'][];
   const unknown = named.find(name => !Object.hasOwn(checksOfRehearsal, name));
   if (unknown === undefined) return all.filter(action => named.length === 0 || named.includes(action));
   const detail = `expected ${all.join(', ')} after rehearse, found "${unknown}"${nearestHint(unknown, all)}`;

@@ -1,7 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
-import { isDocument } from '../documents/document.ts';
+import { type AnyDocument, isDocument } from '../documents/document.ts';
 import type { DocumentRequest } from '../evidence/document-table.ts';
 import { groupBy } from '../group-by.ts';
+import type { AnyResource } from '../resources/resource.ts';
 import type { Evidence } from './collect.ts';
 import { type Examination, notExamined } from './examination.ts';
 import type { ExamineOptions } from './examine-options.ts';
@@ -29,6 +30,12 @@ interface Suspended extends Pick<ExaminedCheck, 'entry' | 'took'> {
   readonly examination?: Examination;
 }
 
+/** Evidence that was read again. */
+interface Renewed {
+  readonly resources: readonly AnyResource[];
+  readonly documents: readonly AnyDocument[];
+}
+
 /** How many times documents are fetched for checks that ask for them. */
 export const rounds = 3;
 
@@ -37,6 +44,33 @@ export const rounds = 3;
  * takes longer runs again in a slower way that Ctrl-C can interrupt.
  */
 const firstAttempt = 3_000;
+
+/** Examines these checks. If checks miss the objects of other namespaces, these are listed, and the checks run again. */
+export async function examineInFull(
+  entries: readonly Registered[],
+  options: ExamineChecksOptions,
+): Promise<readonly ExaminedCheck[]> {
+  const examined: ExaminedCheck[] = [];
+  for await (const check of examine(entries, options)) examined.push(check);
+  const resources = await options.evidence.listMissed();
+  if (resources.length === 0) return examined;
+  const again = await examineInFull(affectedBy({ resources, documents: [] }, entries, options.evidence), options);
+  return examined.map(check => again.find(({ entry }) => entry === check.entry) ?? check);
+}
+
+/** The checks that read any of this evidence. Evidence that only decorates findings counts too. */
+export function affectedBy(
+  { resources, documents }: Renewed,
+  entries: readonly Registered[],
+  { reader }: Evidence,
+): readonly Registered[] {
+  const renewed = new Set([...resources, ...documents].map(({ id }) => id));
+  return entries.filter(({ check }) =>
+    reader
+      .withMembers([...readsOf(check), ...documentsOf(check), ...enrichesOf(check)])
+      .some(({ id }) => renewed.has(id)),
+  );
+}
 
 /**
  * Examines these checks. If checks ask for documents, all these documents are fetched at once. The checks then

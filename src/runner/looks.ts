@@ -8,13 +8,13 @@ import { awaited } from './awaited.ts';
 import { blockingSoFar, isBlocked } from './blocking.ts';
 import { Changes } from './changes.ts';
 import type { Evidence } from './collect.ts';
-import { type ExaminedCheck, examine } from './examine.ts';
+import { affectedBy, type ExaminedCheck, examineInFull } from './examine.ts';
 import { isAfterPin } from './exemptions.ts';
 import { FindingTimes } from './finding-times.ts';
 import { QuietParts } from './quiet-parts.ts';
 import type { Registered } from './registry.ts';
 import type { Clock, RunOptions } from './run-options.ts';
-import { type NextLook, nextLook, readsAnyOf, uniqueById } from './settle.ts';
+import { type NextLook, nextLook, uniqueById } from './settle.ts';
 
 /** `began` is the time at which the run began to read. */
 interface Times {
@@ -32,23 +32,38 @@ const [growthOfPause, longestPause] = [1.5, 30_000];
 /** How often a run tries to prove that its lists are current. */
 const maxConfirmations = 3;
 
+/** The options of a run, and what its looks share. */
+interface LookOptions extends RunOptions {
+  readonly evidence: Evidence;
+  readonly signal: AbortSignal;
+  readonly findingTimes: FindingTimes | undefined;
+  /** Undefined if the run cannot look again. */
+  readonly quietParts: QuietParts | undefined;
+}
+
+/** Call this function after the first lists were read. */
+export function prepareLooks(options: RunOptions, evidence: Evidence): LookOptions {
+  const { source, settle = 0, signal = new AbortController().signal } = options;
+  // A recording cannot be read again. But the recording has the times at which its run saw the findings.
+  const canWait = source.kind === 'live' && settle > 0;
+  const findingTimes = canWait ? new FindingTimes(firstReadAt(evidence.tables)) : recordedTimes(source);
+  evidence.findingTimes = findingTimes;
+  return { ...options, evidence, signal, findingTimes, quietParts: canWait ? new QuietParts() : undefined };
+}
+
 /**
- * Examines all checks, and returns the last examination of each check. While young problems can change a verdict, the
- * run waits for a change or for the end of a grace, and examines again.
+ * Returns the last examination of each check. While young problems can change a verdict, the run waits for a change or
+ * for the end of a grace, and examines again.
  */
-export async function* examineUntilSettled(
-  options: RunOptions,
-  evidence: Evidence,
+export async function* lookUntilSettled(
+  first: readonly ExaminedCheck[],
+  options: LookOptions,
   { began, deadline, clock }: Times,
   listsRead: () => Iterable<RunEvent>,
 ): AsyncGenerator<RunEvent, readonly ExaminedCheck[]> {
-  const { failOn, source, settle = 0 } = options;
-  // A recording cannot be read again. But the recording has the times at which its run saw the findings.
-  const canWait = source.kind === 'live' && settle > 0;
-  const times = canWait ? new FindingTimes(firstReadAt(evidence.tables)) : recordedTimes(source);
-  evidence.findingTimes = times;
-  const looks = new Looks(options, evidence);
-  await looks.first();
+  const { evidence, failOn, source, signal, findingTimes: times } = options;
+  const canWait = options.quietParts !== undefined;
+  const looks = new Looks(first, options);
   const changes = new Changes(source);
   let [lookTook, pause, dueAt, failures] = [clock.now() - began, 0, Infinity, 0];
   try {
@@ -64,7 +79,7 @@ export async function* examineUntilSettled(
           evidence.lagging.size > 0 && !(options.isRepeated && isBlocked(options, evidence, looks.examined));
         if (!needsProof || failures++ === maxConfirmations) break;
         if (await looks.again({ checks: [], resources: [], documents: [] }, 'confirm')) failures = 0;
-        else await clock.sleep(1_000, looks.signal).catch(() => {});
+        else await clock.sleep(1_000, signal).catch(() => {});
         if (!looks.isOver) yield* listsRead();
         continue;
       }
@@ -79,9 +94,9 @@ export async function* examineUntilSettled(
       // A look that took long has put load on the API server, or on this machine.
       dueAt = Math.min(dueAt, clock.now() + Math.min(timeLeft, Math.max(next.wait, lookTook)));
       options.limit?.pause();
-      const isChanged = await changes.wait(next, { dueAt, rest: Math.min(lookTook, 1_000), clock }, looks.signal);
+      const isChanged = await changes.wait(next, { dueAt, rest: Math.min(lookTook, 1_000), clock }, signal);
       options.limit?.resume();
-      if (looks.signal.aborted) break;
+      if (signal.aborted) break;
 
       const lookBegan = clock.now();
       const isDue = !isChanged || lookBegan >= dueAt;
@@ -100,31 +115,21 @@ export async function* examineUntilSettled(
 
 /** The looks of a run at its evidence, and the latest examination of each check. */
 class Looks {
-  readonly signal: AbortSignal;
-  readonly #options: RunOptions;
-  readonly #evidence: Evidence;
+  readonly #options: LookOptions;
   readonly #latest = new Map<string, ExaminedCheck>();
-  /** Undefined if the run cannot look again. */
-  readonly #quietParts: QuietParts | undefined;
 
-  constructor(options: RunOptions, evidence: Evidence) {
-    this.signal = options.signal ?? new AbortController().signal;
+  constructor(first: readonly ExaminedCheck[], options: LookOptions) {
     this.#options = options;
-    this.#evidence = evidence;
-    this.#quietParts = options.source.kind === 'live' && options.settle ? new QuietParts() : undefined;
+    this.#keep(first);
   }
 
   get isOver(): boolean {
-    return this.signal.aborted || this.#options.limit?.reached !== undefined;
+    return this.#options.signal.aborted || this.#options.limit?.reached !== undefined;
   }
 
   /** In the order of the plan. */
   get examined(): readonly ExaminedCheck[] {
     return this.#options.plan.selected.flatMap(({ id }) => this.#latest.get(id) ?? []);
-  }
-
-  async first(): Promise<void> {
-    this.#keep(await this.#examine(this.#options.plan.selected));
   }
 
   /**
@@ -138,23 +143,23 @@ class Looks {
     open: Pick<NextLook, 'checks' | 'resources' | 'documents'>,
     kind: 'early' | 'due' | 'confirm',
   ): Promise<boolean> {
-    const evidence = this.#evidence;
+    const { evidence } = this.#options;
     const { resources, documents } = kind === 'due' ? open : { resources: [], documents: [] };
     const watched = [...evidence.watched, ...(kind === 'confirm' ? evidence.lagging : [])];
     const hasClock = watched.length > 0 && evidence.tables.some(({ resource }) => resource.id === Cluster.id);
     const read = { resources: uniqueById([...resources, ...watched, ...(hasClock ? [Cluster] : [])]), documents };
     // All verdicts of a report rest on the same evidence. So checks without a problem are examined again too.
     const candidates = kind === 'early' ? open.checks : this.#options.plan.selected;
-    const affected = (): readonly Registered[] =>
-      candidates.filter(({ check }) => readsAnyOf(check, read, evidence.reader));
+    const affected = (): readonly Registered[] => affectedBy(read, candidates, evidence);
+    const examine = (): Promise<readonly ExaminedCheck[]> => examineInFull(affected(), this.#options);
     const restore = evidence.checkpoint();
     // The proof takes a second. What is examined in this time need not be examined afterwards.
-    const meanwhile = kind === 'confirm' ? sleep(timeToConnect).then(() => this.#examine(affected())) : undefined;
+    const meanwhile = kind === 'confirm' ? sleep(timeToConnect).then(examine) : undefined;
     const lists = await evidence.readAgain(read.resources, kind !== 'confirm');
     await meanwhile;
     const isNew = (await evidence.accept(lists, documents)) && !this.isOver;
     if (isNew && kind === 'due') evidence.findingTimes?.beginLook(affected().map(({ id }) => id));
-    const examined = isNew ? await this.#examine(affected()) : ((await meanwhile) ?? []);
+    const examined = isNew ? await examine() : ((await meanwhile) ?? []);
     // A look that is cut short has gaps instead of verdicts. The look before it is better.
     if (this.isOver) restore();
     else this.#keep(examined);
@@ -163,18 +168,6 @@ class Looks {
 
   #keep(examined: readonly ExaminedCheck[]): void {
     for (const check of examined) this.#latest.set(check.entry.id, check);
-  }
-
-  /** If checks miss the objects of other namespaces, these are listed, and the checks are examined again. */
-  async #examine(checks: readonly Registered[]): Promise<readonly ExaminedCheck[]> {
-    const evidence = this.#evidence;
-    const { findingTimes } = evidence;
-    const options = { ...this.#options, evidence, signal: this.signal, findingTimes, quietParts: this.#quietParts };
-    const examined: ExaminedCheck[] = [];
-    for await (const check of examine(checks, options)) examined.push(check);
-    const resources = await evidence.listMissed();
-    const affected = checks.filter(({ check }) => readsAnyOf(check, { resources, documents: [] }, evidence.reader));
-    return resources.length > 0 ? [...examined, ...(await this.#examine(affected))] : examined;
   }
 }
 

@@ -9,11 +9,12 @@ import type { CheckResult } from '../results/result.ts';
 import { isIncomplete } from '../results/verdict.ts';
 import { notesOnWaivers } from '../results/waiver.ts';
 import { Evidence } from './collect.ts';
+import { examineInFull } from './examine.ts';
 import { notesOnExemptions, withExemption } from './exemptions.ts';
 import { unmet } from './expectations.ts';
 import { explain } from './explain.ts';
 import { gate } from './gate.ts';
-import { examineUntilSettled } from './looks.ts';
+import { lookUntilSettled, prepareLooks } from './looks.ts';
 import { noteOnYoungProblems, notesOnBaseline, notesOnSamples, notesOnSheets } from './notes.ts';
 import { missingEssentials, notesOnEmptyParts } from './presence.ts';
 import type { Registered } from './registry.ts';
@@ -42,7 +43,9 @@ export async function* run(options: RunOptions): AsyncGenerator<RunEvent> {
   const expected = compareExpectations(options, evidence.tables);
   if (expected.broken.length > 0) throw failure('ERR_EXPECTATION', { reason: expected.broken.join('; ') });
 
-  const examined = yield* examineUntilSettled(options, evidence, { began, deadline, clock }, () =>
+  const looks = prepareLooks(options, evidence);
+  const first = await examineInFull(plan.selected, looks);
+  const examined = yield* lookUntilSettled(first, looks, { began, deadline, clock }, () =>
     listsRead(evidence, options),
   );
   // The time limit is for reading, and the run has read everything.

@@ -1,5 +1,4 @@
 import { type AnyDocument, isDocument } from '../documents/document.ts';
-import type { EvidenceReader } from '../evidence/evidence-reader.ts';
 import type { Table } from '../evidence/table.ts';
 import { type AnyResource, kindOf } from '../resources/resource.ts';
 import type { GapReason } from '../results/gap.ts';
@@ -165,15 +164,3 @@ const isWorthWaiting = (
 export const uniqueById = <T extends { readonly id: string }>(items: readonly T[]): readonly T[] => [
   ...new Map(items.map(item => [item.id, item])).values(),
 ];
-
-/** Does a check read any evidence that was read again? Evidence that only decorates findings counts too. */
-export function readsAnyOf(
-  check: AnyCheck,
-  { resources, documents }: Pick<NextLook, 'resources' | 'documents'>,
-  reader: Pick<EvidenceReader, 'withMembers'>,
-): boolean {
-  const readAgain = new Set([...resources, ...documents].map(({ id }) => id));
-  return reader
-    .withMembers([...readsOf(check), ...documentsOf(check), ...enrichesOf(check)])
-    .some(({ id }) => readAgain.has(id));
-}

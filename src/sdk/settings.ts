@@ -1,6 +1,19 @@
+import type { LabelSelector } from '../resources/index.ts';
 import type { Labels } from '../resources/resource.ts';
 import type { Sheet } from './custom-resources/sheet.ts';
-import type { Change } from './rehearsal/change.ts';
+
+/** The change that `kubefault rehearse` is asked about. */
+export interface PlannedChange {
+  readonly action: 'drain' | 'loss' | 'upgrade';
+  /** Names of Nodes. An upgrade without names and without a selector drains all Nodes. */
+  readonly nodes?: readonly string[] | undefined;
+  /** Selects further Nodes by their labels. */
+  readonly selector?: LabelSelector | undefined;
+  /** True: an empty copy of each Node is added first. False: no Node is added. Undefined: a running autoscaler adds Nodes. */
+  readonly surge?: boolean | undefined;
+  /** Only the workloads of these namespaces are reported. Undefined: all. */
+  readonly namespaces?: readonly string[] | undefined;
+}
 
 /**
  * Facts about the cluster that many checks need and that no object contains. Users set these facts under `cluster:` in
@@ -20,7 +33,7 @@ export interface Settings {
   /** The sheets of the configuration and of plugins. */
   readonly customResources?: readonly Sheet[] | undefined;
   /** The change that `kubefault rehearse` asks about. Undefined in other runs. */
-  readonly rehearsal?: Change | undefined;
+  readonly rehearsal?: PlannedChange | undefined;
 }
 
 /** The settings of a cluster that kubeadm installed. */

@@ -38,12 +38,13 @@ interface Rule {
   readonly verbs: readonly string[];
 }
 
-/** `get pods/log`, `list deployments.apps`. */
+/** `get pods/log`, `list deployments.apps`. Only a run that waits uses the verb `watch`: watch.test.ts tests that verb. */
 const requestsOf = (rules: readonly Rule[]): string[] =>
   rules
     .flatMap(({ apiGroups: [group], resources, verbs }) =>
       resources.flatMap(resource => verbs.map(verb => `${verb} ${[resource, group].filter(Boolean).join('.')}`)),
     )
+    .filter(one => !one.startsWith('watch '))
     .toSorted();
 
 /** By the ids of the checks. */

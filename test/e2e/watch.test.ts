@@ -37,7 +37,6 @@ const team = 'team-00001';
 
 async function suite(): Promise<void> {
   t.setTimeout(600_000);
-  // Without the cache, a watch from a compacted revision gets 410.
   const api = await startApiServer({ args: ['--service-cluster-ip-range=10.96.0.0/12'] });
   t.teardown(api.stop);
   const objects = [...clusterOf(450)]
@@ -46,7 +45,7 @@ async function suite(): Promise<void> {
     .flatMap(([path, made]) =>
       made.map(object => ({ path, ...object, apiVersion: apiVersionIn(path), kind: kinds[path] ?? '' })),
     );
-  await api.store(objects.map(({ path: _, ...object }) => object));
+  await api.store(objects.map(object => ({ ...object, path: undefined })));
   const kubeconfig = join(dirname(api.kubeconfig('admin')), 'proxy');
   const proxy = await countingProxy(api.kubeconfig('admin'), kubeconfig);
   t.teardown(proxy.close);

@@ -130,7 +130,10 @@ const cases: Readonly<Record<string, readonly [harm: RegExp | '', ...objects: ob
   ],
   'an attach limit': [
     /no more volumes of disk/,
-    ...[...two, csiNode('b1', 1), ...disk.objects, ...otherDisk.objects],
+    ...two,
+    csiNode('b1', 1),
+    ...disk.objects,
+    ...otherDisk.objects,
     pod('cart-1', 'a1', { volumes: disk.volumes }),
     pod('web-1', 'b1', { volumes: otherDisk.volumes }),
   ],
@@ -175,8 +178,17 @@ const cases: Readonly<Record<string, readonly [harm: RegExp | '', ...objects: ob
   ],
   'a PriorityClass that was lowered': [
     /^cart/,
-    ...[...two, pod('web-1', 'b1'), object('PriorityClass', 'high', {}, { value: 0 })],
+    ...two,
+    pod('web-1', 'b1'),
+    object('PriorityClass', 'high', {}, { value: 0 }),
     pod('cart-1', 'a1', { cpu: '2', priority: 9, priorityClassName: 'high' }),
+  ],
+  'replacements of a raised PriorityClass do not preempt each other': [
+    /^cart/,
+    ...two,
+    object('PriorityClass', 'high', {}, { value: 9 }),
+    pod('cart-1', 'a1', { cpu: '2', priority: 0, priorityClassName: 'high' }),
+    pod('cart-2', 'b1', { cpu: '2', priority: 0, priorityClassName: 'high' }),
   ],
   'a Pod that was not Ready before': ['', node('a1'), pod('cart-1', 'a1', { ready: 'False' })],
   'a Pod that is just starting': [
@@ -245,7 +257,8 @@ const cases: Readonly<Record<string, readonly [harm: RegExp | '', ...objects: ob
   ],
   'a Job that ignores disruptions': [
     '',
-    ...[...two, pod('cart-1', 'a1', { owner: 'Job' })],
+    ...two,
+    pod('cart-1', 'a1', { owner: 'Job' }),
     object('Job', 'cart', {
       backoffLimit: 0,
       podFailurePolicy: { rules: [{ action: 'Ignore', onPodConditions: [{ type: 'DisruptionTarget' }] }] },
@@ -253,7 +266,8 @@ const cases: Readonly<Record<string, readonly [harm: RegExp | '', ...objects: ob
   ],
   'a lower ordinal that is not Ready': [
     /until Pod cart-0 is Ready/,
-    ...[...two, template('StatefulSet', {})],
+    ...two,
+    template('StatefulSet', {}),
     pod('cart-0', 'b1', ofSet('old', { ready: 'False' })),
     pod('cart-1', 'a1', ofSet('old')),
   ],
@@ -271,7 +285,8 @@ const cases: Readonly<Record<string, readonly [harm: RegExp | '', ...objects: ob
   ],
   'a newer template that fails': [
     /newest template, whose Pod cart-1/,
-    ...[...two, updated({}, { updateStrategy: { rollingUpdate: { partition: 0 } } })],
+    ...two,
+    updated({}, { updateStrategy: { rollingUpdate: { partition: 0 } } }),
     pod('cart-0', 'a1', ofSet('old')),
     pod('cart-1', 'b1', ofSet('new', { ready: 'False' })),
   ],
@@ -312,7 +327,8 @@ const cases: Readonly<Record<string, readonly [harm: RegExp | '', ...objects: ob
   'a restricted Pod': ['', ...two, pod('cart-1', 'a1', restricted), enforcing('restricted')],
   'a Pod that is exempt from its level': [
     '',
-    ...[...two, pod('cart-1', 'a1', { metadata: { creationTimestamp: '2025-06-01T00:00:00Z' } })],
+    ...two,
+    pod('cart-1', 'a1', { metadata: { creationTimestamp: '2025-06-01T00:00:00Z' } }),
     enforcing('restricted', { managedFields: [{ time: '2025-01-01T00:00:00Z', fieldsV1: { 'f:metadata': {} } }] }),
   ],
   'a full quota': ['', ...two, cart, quota({ pods: '1' }, { pods: '1' })],

@@ -1,5 +1,5 @@
 import builtin from '../../checks/index.ts';
-import type { Change } from '../../src/sdk/rehearsal/change.ts';
+import type { PlannedChange } from '../../src/sdk/settings.ts';
 import { judge } from '../../src/testing/judge.ts';
 
 export const [hostname, zone] = ['kubernetes.io/hostname', 'topology.kubernetes.io/zone'];
@@ -70,7 +70,7 @@ export const volume = (name: string, spec: object, fields: object = {}) => ({
 });
 
 /** Rehearses a change of Node a1, unless the change names other Nodes. */
-export function rehearse(objects: readonly any[], change: Partial<Change> = {}) {
+export function rehearse(objects: readonly any[], change: Partial<PlannedChange> = {}) {
   const rehearsal = { action: 'drain', nodes: ['a1'], ...change } as const;
   const check = builtin.checks[rehearsal.action === 'loss' ? 'rehearsal/loss-harmful' : 'rehearsal/drain-harmful'];
   const cluster = { kind: 'Cluster', metadata: { name: 'cluster' }, version: 'v1.34.0' };

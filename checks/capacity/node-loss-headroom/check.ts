@@ -15,8 +15,7 @@ import {
   untolerated,
   workloadsOf,
 } from 'kubefault/sdk';
-import { useOfNodes } from './facts.ts';
-import { lossesOf } from './losses.ts';
+import { lossesOf, useOfNodes } from './facts.ts';
 
 export default defineCheck({
   version: 3,

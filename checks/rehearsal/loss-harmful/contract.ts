@@ -12,6 +12,10 @@ const fail = {
     { on: cart, message: 'mayStayShort' },
     { on: 'ReplicaSet shop/web', message: 'mayStayShort' },
   ],
+  'fail-preempted': [
+    { on: 'ReplicaSet shop/urgent', message: 'interrupted' },
+    { on: cart, message: 'down' },
+  ],
   'fail-placeholder': [{ on: 'ReplicaSet shop/spare', message: 'yields' }],
   'fail-only-pod': [
     { on: cart, message: 'interrupted', text: 'has no Ready Pod for about 6 minutes after the loss of worker-1' },

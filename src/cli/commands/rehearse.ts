@@ -1,7 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { failure } from '../../errors.ts';
 import { parseSelector } from '../../runner/scope.ts';
-import type { Change } from '../../sdk/rehearsal/change.ts';
+import type { PlannedChange } from '../../sdk/settings.ts';
 import { commaSeparated } from '../options.ts';
 import { type RunFlags, sharedRunOptions } from '../run-flags.ts';
 import { capabilityOptions, skipOption, validSelector } from '../selection-options.ts';
@@ -21,7 +21,7 @@ A rehearsal only reads. kubefault rbac rehearse prints its role.
 
 export function define(command: Command, setExitCode: (exit: number) => void): void {
   command.addHelpText('before', examples);
-  const add = (action: Change['action'], summary: string): Command =>
+  const add = (action: PlannedChange['action'], summary: string): Command =>
     sharedRunOptions(command.command(action).description(summary), changeOptions).showHelpAfterError(
       `  kubefault rehearse ${action} --help prints the arguments and options`,
     );
@@ -57,7 +57,7 @@ function parseTarget(text: string): string {
 }
 
 async function rehearse(
-  action: Change['action'],
+  action: PlannedChange['action'],
   names: readonly string[],
   { namespace: namespaces, selector, surge, ...flags }: Flags,
   targetVersion?: string,

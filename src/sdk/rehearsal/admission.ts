@@ -12,7 +12,7 @@ import { lastManaged } from '../time.ts';
 import type { PodSpec } from '../workloads.ts';
 import type { RehearsalReader } from './change.ts';
 import { violationsOf } from './pod-security.ts';
-import type { Replacement } from './replacement.ts';
+import type { ReplacementPod } from './replacement.ts';
 import { missing, type Setback } from './setback.ts';
 
 /** The Pod as the API server stores it, or why the API server refuses the Pod. */
@@ -22,7 +22,7 @@ export interface Admitted {
 }
 
 /** Quotas and webhooks are not asked here, because their answers depend on other Pods. */
-export function admit(old: Pod, replacement: Replacement, reader: RehearsalReader): Admitted {
+export function admit(old: Pod, replacement: ReplacementPod, reader: RehearsalReader): Admitted {
   const { template } = replacement;
   const ranges = ifSeen(() => reader.list(LimitRange, { namespace: old.metadata.namespace })) ?? [];
   const withResources = withDefaultResources(old, replacement, ranges);
@@ -59,7 +59,7 @@ function withPriority(pod: Pod, { priorityClassName: name }: PodSpec, { get }: R
 }
 
 /** https://kubernetes.io/docs/concepts/security/pod-security-admission/ */
-function podSecurityRefusal(old: Pod, { pod }: Replacement, { get }: RehearsalReader): Setback | undefined {
+function podSecurityRefusal(old: Pod, { pod }: ReplacementPod, { get }: RehearsalReader): Setback | undefined {
   const namespace = get(Namespace, { name: old.metadata.namespace ?? '' });
   const { labels = {} } = namespace?.metadata ?? {};
   const level = labels['pod-security.kubernetes.io/enforce'];
@@ -82,7 +82,7 @@ const containersOf = ({ initContainers = [], containers = [] }: PodSpec = {}): r
 ];
 
 /** A missing request is the limit of the container. What is still missing then comes from a LimitRange. */
-function withDefaultResources(old: Pod, { pod, template }: Replacement, ranges: readonly LimitRange[]): Pod {
+function withDefaultResources(old: Pod, { pod, template }: ReplacementPod, ranges: readonly LimitRange[]): Pod {
   const hasOldDefaults = old.metadata.annotations?.['kubernetes.io/limit-ranger'] !== undefined;
   if (pod === old && ranges.length === 0 && !hasOldDefaults) return pod;
   const items = ranges.flatMap(({ spec }) => spec?.limits ?? []).filter(({ type }) => type === 'Container');

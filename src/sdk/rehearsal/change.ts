@@ -4,7 +4,6 @@ import {
   CSINode,
   Deployment,
   Job,
-  type LabelSelector,
   LimitRange,
   MutatingWebhookConfiguration,
   Namespace,
@@ -28,19 +27,7 @@ import { nearestHint } from '../../text/nearest.ts';
 import { isVirtualNode } from '../distributions.ts';
 import { isControlPlaneNode } from '../nodes.ts';
 import type { Reader } from '../reader.ts';
-
-/** The change that `kubefault rehearse` is asked about. */
-export interface Change {
-  readonly action: 'drain' | 'loss' | 'upgrade';
-  /** Names of Nodes. An upgrade without names and without a selector drains all Nodes. */
-  readonly nodes?: readonly string[] | undefined;
-  /** Selects further Nodes by their labels. */
-  readonly selector?: LabelSelector | undefined;
-  /** True: an empty copy of each Node is added first. False: no Node is added. Undefined: a running autoscaler adds Nodes. */
-  readonly surge?: boolean | undefined;
-  /** Only the workloads of these namespaces are reported. Undefined: all. */
-  readonly namespaces?: readonly string[] | undefined;
-}
+import type { PlannedChange } from '../settings.ts';
 
 /** The resources that every rehearsal of Pods reads. */
 export const rehearsed = [
@@ -70,7 +57,7 @@ export const rehearsed = [
 export type RehearsalReader = Pick<Reader<(typeof rehearsed)[number]>, 'get' | 'list'>;
 
 /** The Nodes of a change. An upgrade begins with the control plane, and leaves out virtual Nodes. */
-export function nodesOf({ action, nodes: names = [], selector }: Change, all: readonly Node[]): readonly Node[] {
+export function nodesOf({ action, nodes: names = [], selector }: PlannedChange, all: readonly Node[]): readonly Node[] {
   const isNamed = ({ metadata }: Node): boolean =>
     names.includes(metadata.name) || (selector !== undefined && matches(selector, metadata.labels));
   if (action !== 'upgrade') return all.filter(isNamed);
@@ -80,7 +67,7 @@ export function nodesOf({ action, nodes: names = [], selector }: Change, all: re
 }
 
 /** Says which Nodes of a change do not exist, one sentence each. A misspelt name must not pass as a harmless change. */
-export function unknownNodes({ nodes: names = [], selector }: Change, all: readonly Node[]): readonly string[] {
+export function unknownNodes({ nodes: names = [], selector }: PlannedChange, all: readonly Node[]): readonly string[] {
   const known = all.map(({ metadata }) => metadata.name);
   const selectsNone = selector !== undefined && !all.some(({ metadata }) => matches(selector, metadata.labels));
   return [
@@ -90,5 +77,5 @@ export function unknownNodes({ nodes: names = [], selector }: Change, all: reado
 }
 
 /** Does `-n` select the object? An object without a namespace is always reported. */
-export const isReported = ({ namespaces }: Change, { namespace }: Ref): boolean =>
+export const isReported = ({ namespaces }: PlannedChange, { namespace }: Ref): boolean =>
   !namespaces || namespace === undefined || namespaces.includes(namespace);

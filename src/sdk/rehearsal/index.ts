@@ -1,6 +1,8 @@
 /** The model behind `kubefault rehearse`. Checks import it as `kubefault/sdk/rehearsal`. */
+
+export type { PlannedChange } from '../settings.ts';
 export type { Budget } from './budgets.ts';
-export { type Change, isReported, nodesOf, rehearsed } from './change.ts';
+export { isReported, nodesOf, rehearsed } from './change.ts';
 export { ClusterModel, type NodeInfo, type PodInfo } from './model.ts';
 export { obstacleOn } from './node-rules.ts';
 export * from './outcome.ts';

@@ -33,6 +33,8 @@ export interface PodInfo {
   /** Undefined: the Pod is deleted, and its replacement has no Node. */
   node: NodeInfo | undefined;
   requests: Requests;
+  /** A replacement gets the present value of its PriorityClass. */
+  priority: number;
   isReady: boolean;
 }
 
@@ -69,7 +71,8 @@ export class ClusterModel {
     const info = { node, name: node.metadata.name, pods: new Set<PodInfo>(), allocatable, free, freeAtFirst };
     for (const pod of pods) {
       const requests = this.requestsOf(pod, node);
-      info.pods.add({ pod, home: info, node: info, requests, isReady: isReady(pod) && !isBeingDeleted(pod) });
+      const priority = pod.spec?.priority ?? 0;
+      info.pods.add({ pod, home: info, node: info, requests, priority, isReady: isReady(pod) && !isBeingDeleted(pod) });
       take(info, requests, 1);
     }
     freeAtFirst.push(...free);

@@ -83,7 +83,7 @@ function courseOf(index: number, { change }: Stage): Course {
   const keyOf = [(pod: PodInfo): number => -sizeOf(pod), sizeOf][index] ?? random;
   // The scheduler takes Pods of high priority first, if several Pods wait.
   const isOneByOne = change.action !== 'loss' && index % 2 === 1;
-  const priorityOf = ({ pod }: PodInfo): number => (index % 4 === 0 ? (pod.spec?.priority ?? 0) : 0);
+  const priorityOf = ({ priority }: PodInfo): number => (index % 4 === 0 ? priority : 0);
   const order = (pods: readonly PodInfo[]): readonly PodInfo[] =>
     pods
       .map(pod => ({ pod, key: keyOf(pod) }))

@@ -24,7 +24,7 @@ import { missing, type Setback } from './setback.ts';
 const revisionLabel = 'controller-revision-hash';
 
 /** The Pod that a controller creates, before admission. */
-export interface Replacement {
+export interface ReplacementPod {
   readonly pod: Pod;
   /** The spec that the controller sends. It lacks what admission has added to the old Pod. */
   readonly template: PodSpec;
@@ -43,7 +43,7 @@ export function statefulSetOf(pod: Pod, { get }: ControllerReader): StatefulSet 
  * The new Pod is like the old Pod, which has the sidecars that webhooks inject. If the controller has a newer template,
  * the new Pod comes from this template.
  */
-export function replacementOf(old: Pod, { get }: ControllerReader): Replacement {
+export function replacementOf(old: Pod, { get }: ControllerReader): ReplacementPod {
   const owner = ownerOf(old);
   const replicaSet = owner?.kind === 'ReplicaSet' ? ifSeen(() => get(ReplicaSet, owner)) : undefined;
   const set = statefulSetOf(old, { get });

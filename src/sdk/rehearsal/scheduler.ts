@@ -53,8 +53,6 @@ const closed = {
 /** How many Nodes are compared for a preemption. */
 const preemptionSample = 10;
 
-const priorityOf = ({ pod }: { readonly pod: Pod }): number => pod.spec?.priority ?? 0;
-
 /**
  * The filters and the preemption of kube-scheduler.
  * https://kubernetes.io/docs/reference/scheduling/config/#scheduling-plugins
@@ -72,7 +70,7 @@ export class Scheduler {
     this.#lookups = lookups;
     const byName = (name: string): Labels => ({ 'kubernetes.io/metadata.name': name });
     this.#topology = new Topology(model, name => lookups.labelsOfNamespace?.(name) ?? byName(name));
-    this.#lowestPriority = model.pods.reduce((lowest, pod) => Math.min(lowest, priorityOf(pod)), Infinity);
+    this.#lowestPriority = model.pods.reduce((lowest, pod) => Math.min(lowest, pod.priority), Infinity);
   }
 
   /** Prepares a Pod that replaces `old`. */
@@ -147,21 +145,21 @@ export class Scheduler {
    * https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/#preemption
    */
   preemptionFor(wanted: NewPod, isProtected: (pod: PodInfo) => boolean): Preemption | undefined {
-    if (priorityOf(wanted) <= this.#lowestPriority || wanted.pod.spec?.preemptionPolicy === 'Never') return undefined;
+    const { priority = 0, preemptionPolicy } = wanted.pod.spec ?? {};
+    if (priority <= this.#lowestPriority || preemptionPolicy === 'Never') return undefined;
     const found: Preemption[] = [];
     for (const node of this.model.nodes) {
       if (found.length === preemptionSample) break;
-      const lower = [...node.pods].filter(other => priorityOf(other) < priorityOf(wanted) && !isStaticPod(other.pod));
+      const lower = [...node.pods].filter(other => other.priority < priority && !isStaticPod(other.pod));
       if (lower.length === 0 || closedFor(wanted, node)) continue;
       const started = ({ pod }: PodInfo): number => Date.parse(pod.status?.startTime ?? '') || 0;
       const mostImportantFirst = lower.toSorted(
-        (a, b) =>
-          Number(isProtected(b)) - Number(isProtected(a)) || priorityOf(b) - priorityOf(a) || started(a) - started(b),
+        (a, b) => Number(isProtected(b)) - Number(isProtected(a)) || b.priority - a.priority || started(a) - started(b),
       );
       const victims = this.model.attempt(() => this.#victimsAmong(mostImportantFirst, wanted, node));
       if (victims) found.push({ node, victims });
     }
-    const highest = ({ victims }: Preemption): number => Math.max(...victims.map(priorityOf));
+    const highest = ({ victims }: Preemption): number => Math.max(...victims.map(victim => victim.priority));
     const violations = ({ victims }: Preemption): number => victims.filter(isProtected).length;
     return found.toSorted(
       (a, b) => violations(a) - violations(b) || highest(a) - highest(b) || a.victims.length - b.victims.length,

@@ -5,10 +5,11 @@ import { ifSeen } from '../define-check.ts';
 import { distributionOf } from '../distributions.ts';
 import { autoscalerReportedAt, isAutoscaler } from '../nodes.ts';
 import { isFinished } from '../pods.ts';
+import type { PlannedChange } from '../settings.ts';
 import { csiDriverOf } from '../storage.ts';
 import { admit } from './admission.ts';
 import { type Budget, budgetFinder } from './budgets.ts';
-import { type Change, nodesOf, type RehearsalReader, unknownNodes } from './change.ts';
+import { nodesOf, type RehearsalReader, unknownNodes } from './change.ts';
 import { ClusterModel, type NodeInfo, type PodInfo } from './model.ts';
 import { keptVolumes, replacementOf, startFailureOf, withoutController } from './replacement.ts';
 import { type NewPod, Scheduler } from './scheduler.ts';
@@ -41,7 +42,7 @@ const knownSchedulers = ['default-scheduler', 'gke.io/optimize-utilization-sched
 
 /** The cluster before a change, with everything that all trials share. */
 export class Stage {
-  readonly change: Change;
+  readonly change: PlannedChange;
   readonly reader: RehearsalContext;
   readonly model: ClusterModel;
   /** The Nodes of the change. */
@@ -54,7 +55,7 @@ export class Stage {
   readonly #prospects = new Map<PodInfo, Prospect>();
   readonly #quotas = new Map<string | undefined, readonly ResourceQuota[]>();
 
-  constructor(change: Change, context: RehearsalContext) {
+  constructor(change: PlannedChange, context: RehearsalContext) {
     const { get, list, older } = context;
     this.change = change;
     this.reader = context;

@@ -168,6 +168,7 @@ export class Trial {
     if (!node && !unknown) return false;
     this.#pending.delete(pod);
     if (node) stage.model.bind(pod, node, wanted.requests);
+    stage.model.set(pod, 'priority', wanted.pod.spec?.priority ?? 0);
     const driver = node && stage.driverMissingOn(node, pod, wanted.volumes);
     const fate = this.#fateOf(pod);
     fate.to = node;

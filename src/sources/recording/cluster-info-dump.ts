@@ -21,7 +21,7 @@ const kindsByFileName: ReadonlyMap<string, string> = new Map([
 const kinds = [...kindsByFileName.values()];
 
 /** The lists of one namespace. */
-interface Section {
+interface DumpSection {
   /** Undefined if the dump is one text, and all lists of the namespace are empty. */
   readonly namespace: string | undefined;
   readonly lists: readonly RecordedList[];
@@ -50,7 +50,7 @@ export interface ListsWithDumps {
  */
 function dumpOf(
   file: string,
-  sections: readonly Section[],
+  sections: readonly DumpSection[],
   { hasInitialNamespaces, interruption }: { readonly hasInitialNamespaces: boolean; readonly interruption?: string },
 ): Dump {
   const hasAllNamespaces = hasInitialNamespaces && sections.length > initialNamespaces.length && !interruption;
@@ -86,7 +86,7 @@ function dumpOf(
 }
 
 /** Finds the first Pod whose logs kubectl has not written to their end. */
-function truncatedLogIn(sections: readonly Section[], logs: ReadonlyMap<string, PodLogFile>): string | undefined {
+function truncatedLogIn(sections: readonly DumpSection[], logs: ReadonlyMap<string, PodLogFile>): string | undefined {
   const pods = sections.flatMap(({ lists }) => lists.flatMap(({ objects }) => objects));
   for (const pod of pods.filter(({ kind }) => kind === 'Pod')) {
     const name = `${pod.metadata?.namespace}/${pod.metadata?.name}`;
@@ -123,8 +123,8 @@ export function withDumpsInText(recorded: RecordedLists): ListsWithDumps {
 }
 
 /** Removes the lists that follow the order of a dump from the start of `rest`, and returns them by namespace. */
-function takeSections(rest: RecordedList[]): readonly Section[] {
-  const sections: Section[] = [];
+function takeSections(rest: RecordedList[]): readonly DumpSection[] {
+  const sections: DumpSection[] = [];
   while (rest[0]?.itemType?.kind === kinds[0]) {
     const firstOther = kinds.findIndex((kind, i) => rest[i]?.itemType?.kind !== kind);
     const lists = rest.splice(0, firstOther < 0 ? kinds.length : firstOther);
