@@ -2,8 +2,9 @@
  * The last step of `npm run build`: puts what a run loads as a whole into one file, in the place of the compiled one. A
  * module costs Node a millisecond to find and to load, whatever is in it.
  */
-import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { chmod, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { rolldown } from 'rolldown';
 import { packageRoot } from '../src/package-root.ts';
 import { findChecks } from '../src/plugins/find-checks.ts';
@@ -14,6 +15,7 @@ import { copyKubernetesTypes } from './kubernetes-types.ts';
 const whole = [
   // Hundreds of modules, one a type of the API, of which a kubeconfig needs none.
   { file: 'src/sources/live/client-node.js', external: [] },
+  { file: 'src/sources/archive/node-tar.js', external: [] },
   // What checks share with the runner and with plugins must exist once.
   { file: 'checks/index.js', external: [/^kubefault\//, /^\.\.\/src\//] },
 ];
@@ -35,11 +37,13 @@ for (const { file, external } of whole) {
 }
 
 await copyKubernetesTypes();
+for (const program of ['main.js', 'kubectl-complete.js'])
+  await chmod(join(packageRoot, 'dist/src/cli', program), 0o755);
 
 const fixtures = (await findChecks(builtinChecks))
   .filter(({ files }) => files.includes('fixtures'))
   .map(async ({ id, folder }) => [id, await readFixtureFiles(join(folder, 'fixtures'))] as const);
-await writeFile(packedFixtures, JSON.stringify(Object.fromEntries(await Promise.all(fixtures))));
+await writeFile(packedFixtures, gzipSync(JSON.stringify(Object.fromEntries(await Promise.all(fixtures)))));
 
 /** What the packages that these modules are from want to be said wherever they are copied to. */
 async function licensesOf(modules: readonly string[]): Promise<readonly string[]> {

@@ -19,7 +19,11 @@ import { changedVerdicts } from '../src/testing/lock.ts';
 import { version } from '../src/version.ts';
 import { waiversSchema } from '../src/waivers/waivers-schema.ts';
 import { addOnsPage } from './add-ons-page.ts';
+import { checksByRelease, checkVersions, checkVersionsFile } from './check-versions.ts';
+import { linkTo, table } from './markdown.ts';
+import { commandReference, configurationKeys, exportReference } from './references.ts';
 import { sdkPage } from './sdk-page.ts';
+import { terminalPictures } from './terminal-pictures.ts';
 
 const checkOnly = process.argv.includes('--check');
 const stale: string[] = [];
@@ -90,35 +94,29 @@ for (const { id, folder } of folders) {
   await putBetween(join(folder, 'README.md'), 'header', pageHeader(check));
   await putBetween(join(folder, 'README.md'), 'repair', pageRepairs(check));
 }
+const page = (name: string): string => join(packageRoot, 'docs', name);
 await putBetween(
-  join(packageRoot, 'docs/checks.md'),
+  page('checks.md'),
   'checks',
-  [
-    '| Check | Severity | Profile | Asserts |',
-    '| --- | --- | --- | --- |',
-    ...Object.entries(checks).map(
-      ([id, { severity, profile, title }]) =>
-        `| [${id}](../checks/${id}/README.md) | ${severity} | ${profile} | ${title} |`,
-    ),
-  ].join('\n'),
+  table(
+    ['Check', 'Severity', 'Profile', 'Asserts'],
+    Object.entries(checks).map(([id, { severity, profile, title }]) => [linkTo(id), severity, profile, title]),
+  ),
 );
-const { $schema: _, ...keys } = configSchema(checks)['properties'] as Record<string, { readonly description: string }>;
-await putBetween(
-  join(packageRoot, 'docs/configuration.md'),
-  'keys',
-  [
-    '| Key | Meaning |',
-    '| --- | --- |',
-    ...Object.entries(keys).map(([key, { description }]) => `| \`${key}\` | ${description} |`),
-  ].join('\n'),
-);
+await putBetween(page('configuration.md'), 'keys', configurationKeys(configSchema(checks)));
+await putBetween(page('commands.md'), 'commands', await commandReference());
+await putBetween(page('exports.md'), 'exports', await exportReference());
+const versions = await checkVersions(checks);
+await put(checkVersionsFile, `${JSON.stringify(versions, undefined, 2)}\n`);
+await putBetween(page('upgrading.md'), 'checks', checksByRelease(checks, versions));
+for (const [name, svg] of await terminalPictures()) await put(page(`pictures/${name}.svg`), svg);
 const commands = new Set(
   Object.values(checks).flatMap(check => documentsOf(check).flatMap(({ machineCommands = [] }) => machineCommands)),
 );
-await putBetween(join(packageRoot, 'docs/inside.md'), 'commands', ['```sh', ...commands, '```'].join('\n'));
-await putBetween(join(packageRoot, 'docs/add-ons.md'), 'sheets', addOnsPage());
-await put(join(packageRoot, 'docs/sdk.md'), await sdkPage());
-await copyExamples(join(packageRoot, 'docs/writing-a-check.md'));
+await putBetween(page('inside.md'), 'commands', ['```sh', ...commands, '```'].join('\n'));
+await putBetween(page('add-ons.md'), 'sheets', addOnsPage());
+await put(page('sdk.md'), await sdkPage());
+await copyExamples(page('writing-a-check.md'));
 /** An object without objects in it takes one line. */
 const printSchema = (schema: object): string =>
   `${JSON.stringify(schema, undefined, 2).replace(/\{\n[^{}]*\n *\}/g, text => text.replace(/\n */g, ' '))}\n`;

@@ -1,6 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { packageRoot } from '../src/package-root.ts';
+import { type Export, exportsOf, reexportsOf, table } from './markdown.ts';
 
 const folder = join(packageRoot, 'src/sdk');
 
@@ -22,16 +23,14 @@ const isCommon = (name: string): boolean =>
 
 /** The page that lists every helper of the SDK with the first sentence of its comment. */
 export async function sdkPage(): Promise<string> {
-  const index = await readFile(join(folder, 'index.ts'), 'utf8');
-  const general = [...index.matchAll(/^export \{([^}]*)\} from '([^']+)'/gm)].map(async ([, names = '', file = '']) => {
-    const exported = names.split(',').map(name => name.trim());
-    return (await helpersOf(join(folder, file))).filter(({ name }) => exported.includes(name));
-  });
+  const general = (await reexportsOf(join(folder, 'index.ts'))).filter(isHelper);
   const files = (await readdir(folder)).filter(name => name.endsWith('.ts') && name !== 'index.ts').toSorted();
-  const subjects = await Promise.all(files.map(async file => [file, await helpersOf(join(folder, file))] as const));
+  const subjects = await Promise.all(
+    files.map(async file => [file, (await exportsOf(join(folder, file))).filter(isHelper)] as const),
+  );
   return [
     introduction,
-    section('General', (await Promise.all(general)).flat()),
+    section('General', general),
     ...subjects.flatMap(([file, helpers]) =>
       helpers.length > 0 ? section(basename(file, '.ts').replaceAll('-', ' '), helpers) : [],
     ),
@@ -39,33 +38,14 @@ export async function sdkPage(): Promise<string> {
   ].join('\n\n');
 }
 
-interface Helper {
-  readonly name: string;
-  readonly summary: string;
+function isHelper({ name, isType, summary }: Export): boolean {
+  if (isType || !isCommon(name)) return false;
+  if (!summary) throw new Error(`${name} needs a comment, because the page of helpers shows its first sentence`);
+  return true;
 }
 
-const section = (title: string, helpers: readonly Helper[]): string =>
-  [
-    `## ${title}`,
-    '',
-    '| Helper | Summary |',
-    '| --- | --- |',
-    ...helpers.map(({ name, summary }) => `| \`${name}\` | ${summary} |`),
-  ].join('\n');
-
-async function helpersOf(file: string): Promise<readonly Helper[]> {
-  const text = await readFile(file, 'utf8');
-  const found = text.matchAll(/^(?:\/\*\*((?:(?!\*\/)[\s\S])*)\*\/\n)?export (?:const|function\*?) (\w+)/gm);
-  return [...found]
-    .filter(([, , name = '']) => isCommon(name))
-    .map(([, comment = '', name = '']) => {
-      const plain = comment
-        .replace(/\n \* - [\s\S]*$/, '')
-        .replace(/\s+\*?\s*/g, ' ')
-        .trim();
-      const summary = /^.*?[.?](?= [A-Z`]|$)/.exec(plain)?.[0] ?? plain.replace(/:$/, '.');
-      if (!summary)
-        throw new Error(`${file}: ${name} needs a comment, because the page of helpers shows its first sentence`);
-      return { name, summary: summary.replaceAll('|', '\\|') };
-    });
-}
+const section = (title: string, helpers: readonly Export[]): string =>
+  `## ${title}\n\n${table(
+    ['Helper', 'Summary'],
+    helpers.map(({ name, summary }) => [`\`${name}\``, summary]),
+  )}`;

@@ -168,6 +168,11 @@ const errors = {
     text: '{name} is neither a file nor a kind cluster; existing clusters: {clusters}',
     hint: 'kubefault kind up --name {name} creates the cluster; --kind-cluster FILE creates a temporary cluster for the run',
   },
+  ERR_INIT: {
+    exit: 2,
+    text: '{path} cannot be written: {reason}',
+    hint: 'run kubefault init in the top folder of your repository, with the permission to write there',
+  },
   ERR_NEW_EXISTS: {
     exit: 2,
     text: '{path} already exists',

@@ -140,7 +140,7 @@ const layers: readonly { readonly folder: string; readonly packages: readonly st
   },
   {
     folder: 'plugins',
-    packages: ['jiti', 'node:crypto', 'node:fs', 'node:fs/promises', 'node:path', 'node:url'],
+    packages: ['jiti', 'node:crypto', 'node:fs', 'node:fs/promises', 'node:path', 'node:url', 'node:zlib'],
     holds: 'checks found, loaded and proven',
   },
   {

@@ -5,8 +5,8 @@ import t from 'tap';
 import { packageRoot } from '../src/package-root.ts';
 import { runKubefault } from './run-kubefault.ts';
 
-const docs = (await readdir(join(packageRoot, 'docs'))).map(name => `docs/${name}`);
-const pages = ['README.md', 'CONTRIBUTING.md', 'pipelines/README.md', 'benchmark/README.md', ...docs];
+const docs = (await readdir(join(packageRoot, 'docs'))).flatMap(name => (name.endsWith('.md') ? `docs/${name}` : []));
+const pages = ['README.md', 'CONTRIBUTING.md', 'SECURITY.md', 'pipelines/README.md', 'benchmark/README.md', ...docs];
 const { files } = JSON.parse(await readFile(join(packageRoot, 'package.json'), 'utf8')) as { files: string[] };
 
 /** npm always packs the README and the license. */

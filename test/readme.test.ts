@@ -1,35 +1,41 @@
+import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import t from 'tap';
 import { packageRoot } from '../src/package-root.ts';
 import { runKubefault } from './run-kubefault.ts';
 
-t.test('the README shows what the example prints', async t => {
-  const [readme, manifest] = await Promise.all(
-    ['README.md', 'package.json'].map(name => readFile(join(packageRoot, name), 'utf8')),
-  );
-  const shown =
-    /^```\n(BLOCKED.*?)^```$/ms
-      .exec(readme ?? '')?.[1]
-      ?.trimEnd()
-      .split('\n') ?? [];
-  const { example } = (JSON.parse(manifest ?? '{}') as { scripts: Record<string, string> }).scripts;
-  const args = /main\.js (run .*?) -r console/.exec(example ?? '')?.[1]?.split(' ') ?? [];
-  const { exit, stdout } = await runKubefault([...args, '-q'], { cwd: packageRoot });
-  t.equal(exit, 1, 'the example is broken, and blocks');
-  const printed = stdout.trimEnd().split('\n');
-  // Each new check changes these numbers.
-  const withoutCounts = (line: string): string => line.replace(/\d+ of \d+ checks ran: .*/, 'checks ran');
-  // The README leaves lines out, and cuts long lines. Both places have dots.
-  let from = 0;
-  for (const line of shown.filter(text => text.trim() !== '...')) {
-    const isShown = (text: string): boolean =>
-      line.endsWith('...') ? text.startsWith(line.slice(0, -3)) : withoutCounts(text) === withoutCounts(line);
-    const at = printed.findIndex((text, i) => i >= from && isShown(text));
-    t.ok(at >= 0, `is printed, in this order: ${line}`);
-    from = at + 1;
-  }
-});
+t.test(
+  'the example of the README is a whole recording, and all formats count its findings and causes alike',
+  async t => {
+    const cwd = t.testdir({});
+    const formats = ['console', 'markdown', 'html', 'tap', 'junit', 'sarif', 'openmetrics', 'gitlab', 'json'];
+    const example = ['--snapshot', join(packageRoot, 'clusters/examples/staging.tar.gz'), '-A'];
+    const { exit } = await runKubefault(
+      ['run', ...example, ...formats.flatMap(name => ['-r', `${name}=${name}`]), '--no-config'],
+      { cwd },
+    );
+    t.equal(exit, 1, 'the example is broken, and blocks');
+    const read = (name: string): string => readFileSync(join(cwd, name), 'utf8');
+    t.notMatch(read('console'), 'could not be seen');
+    t.equal(read('console').match(/^Not run/gm)?.length, 1);
+    t.same(
+      read('console').match(/(?<=^ {2}[✗·] )\w+/gm),
+      ['high', 'high', 'medium', 'low'],
+      'the worst cause comes first',
+    );
+
+    const report = JSON.parse(read('json'));
+    const [findings, causes] = [report.checks.flatMap((check: any) => check.findings).length, report.causes.length];
+    t.ok(findings > causes);
+    for (const name of ['console', 'markdown', 'html', 'tap'])
+      t.match(read(name), `${findings} findings, ${causes} causes`, name);
+    t.match(read('junit'), new RegExp(`"findings" value="${findings}"/>\\s*<property name="causes" value="${causes}"`));
+    t.match(JSON.parse(read('sarif')).runs[0], { properties: { findings, causes }, results: { length: findings } });
+    t.equal(JSON.parse(read('gitlab')).length, findings);
+    t.match(read('openmetrics'), new RegExp(`^kubefault_run_causes\\S+ ${causes}$`, 'm'));
+  },
+);
 
 t.test('the waivers in the docs name existing checks', async t => {
   const page = await readFile(join(packageRoot, 'docs/waivers.md'), 'utf8');

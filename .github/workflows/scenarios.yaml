@@ -5,7 +5,7 @@ on:
     - cron: '17 3 * * *'
   workflow_dispatch:
   pull_request:
-    paths: ['clusters/**', 'src/scenarios/**']
+    paths: ['checks/**', 'clusters/**', 'src/scenarios/**']
 permissions:
   contents: read
 concurrency:
@@ -21,7 +21,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: '20'
+          node-version: '22'
           cache: npm
       - run: npm ci
       - name: Try every reason for every gap
@@ -44,7 +44,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: '20'
+          node-version: '22'
           cache: npm
       - name: Install kind
         run: go install "sigs.k8s.io/kind@$KIND" && echo "$(go env GOPATH)/bin" >> "$GITHUB_PATH"
@@ -57,7 +57,7 @@ jobs:
           # A pull request runs the scenarios that it changes. The nightly run has all scenarios.
           SINCE: ${{ github.event_name == 'pull_request' && github.event.pull_request.base.sha || '' }}
         run: |
-          node dist/src/cli/main.js scenario run --no-config --grace 0s --together 8 --image "$IMAGE" --probe-image node:22-slim \
+          node dist/src/cli/main.js scenario run --no-config --grace 0s --together 8 --image "$IMAGE" \
             ${SINCE:+--changed "$SINCE"} --markdown matrix.md --json matrix.json
       - if: always()
         run: if [ -f matrix.md ]; then cat matrix.md >> "$GITHUB_STEP_SUMMARY"; fi

@@ -8,7 +8,7 @@ metadata:
 automountServiceAccountToken: false
 ---
 # Findings rest on Nodes and other namespaces too, which -n does not hide. The ClusterRole is that of
-# pipelines/kubernetes/rbac.yaml: it lists and gets, and reads no Secret.
+# pipelines/kubernetes/rbac.yaml: the role only reads, and reads no Secret.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:

@@ -1,31 +1,25 @@
-# kubefault in a container. From a clone:
+# kubefault in a container. The context is the folder of kubefault: an archive, an npm package or a clone.
 #
-#   docker build -f pipelines/container/Dockerfile -t kubefault:0.2.0 .
-#   docker run --rm --read-only -v "$PWD/staging.tar.gz:/in.tar.gz:ro" kubefault:0.2.0 run --snapshot /in.tar.gz
+#   docker build -t kubefault:0.2.0 -f "$(kubefault path pipelines/container/Dockerfile)" "$(kubefault path)"
 #
-# Any image with Node 20.19 or newer and a POSIX shell will do; npm is needed by the first two stages only. Pin it by digest
-# where builds have to be repeatable.
-ARG NODE_IMAGE=node:20-slim
+# The base image needs Node 20.19 or newer, npm and a POSIX shell. For repeatable builds, name the image by its digest.
+ARG NODE_IMAGE=node:22-slim
 
-# What npm would publish: compiled here, and nothing else of the repository.
 FROM ${NODE_IMAGE} AS package
 WORKDIR /src
-COPY package.json package-lock.json ./
-COPY clusters/kind-node-wrapper/package.json clusters/kind-node-wrapper/
-RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY . .
-RUN npm run build \
- && npm pack --ignore-scripts --pack-destination / \
- && mkdir /package \
- && tar -xzf /kubefault-*.tgz -C /package --strip-components=1
-
-# What it runs on: the versions of the lockfile, without those for development.
-FROM ${NODE_IMAGE} AS dependencies
-WORKDIR /package
-COPY package.json package-lock.json ./
-COPY clusters/kind-node-wrapper/package.json clusters/kind-node-wrapper/
-# kind-node-wrapper is a link into the clone here; the package brings it along.
-RUN npm ci --ignore-scripts --no-audit --no-fund --omit=dev && rm node_modules/kind-node-wrapper
+ENV npm_config_ignore_scripts=true npm_config_audit=false npm_config_fund=false
+# A clone has a lockfile, and is compiled first. An archive brings its dependencies. An npm package gets them from the registry.
+RUN set -e; \
+    if [ -f package-lock.json ]; then \
+      npm ci; npm run build; npm pack --pack-destination /; tar -xzf /kubefault-*.tgz -C /; \
+      npm ci --omit=dev; rm node_modules/kind-node-wrapper; cp -R node_modules /package/; \
+    elif [ -d node_modules/undici ]; then \
+      cp -R /src /package; \
+    else \
+      npm pack --pack-destination /; npm install --global --prefix /global /kubefault-*.tgz; \
+      mv /global/lib/node_modules/kubefault /package; \
+    fi
 
 FROM ${NODE_IMAGE}
 ARG VERSION=0.2.0
@@ -35,16 +29,15 @@ LABEL org.opencontainers.image.title="kubefault" \
       org.opencontainers.image.licenses="Apache-2.0" \
       org.opencontainers.image.version="${VERSION}" \
       org.opencontainers.image.revision="${REVISION}"
-# All of it belongs to root: the program cannot change itself.
-COPY --from=dependencies /package/node_modules /opt/kubefault/node_modules
+# The files belong to root, so that the program cannot change itself.
 COPY --from=package /package /opt/kubefault
-# Pipelines that replace the entrypoint with a shell find it by its name.
+# Pipelines that replace the entrypoint with a shell find the program on the PATH.
 RUN ln -s /opt/kubefault/dist/src/cli/main.js /usr/local/bin/kubefault && mkdir /reports && chown 65532:65532 /reports
-# A number, as runAsNonRoot of Kubernetes cannot tell who a name is.
+# runAsNonRoot of Kubernetes needs a numeric user.
 USER 65532:65532
-# The only place that it ever writes to, and only what it was told to. With --read-only, this is still writable.
+# Reports go here. A volume stays writable with --read-only.
 VOLUME /reports
 WORKDIR /reports
-# No shell in between: SIGTERM reaches the run, which writes its reports and ends with 143.
+# Without a shell, SIGTERM reaches the run, which writes its reports and ends with 143.
 ENTRYPOINT ["node", "/opt/kubefault/dist/src/cli/main.js"]
 CMD ["--help"]

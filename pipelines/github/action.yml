@@ -29,7 +29,7 @@ inputs:
     description: Folder that the reports are written to
     default: kubefault-reports
   version:
-    description: "Which kubefault is installed from npm. Default: that of this action. path: the one that is on the PATH"
+    description: "Default: the kubefault of this action. path: the kubefault on the PATH. A version: the package in your npm registry"
 outputs:
   exit:
     description: The exit code of kubefault

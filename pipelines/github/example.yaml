@@ -29,7 +29,8 @@ jobs:
           printf '%s' "$KUBECONFIG_OF_STAGING" > "$RUNNER_TEMP/kubeconfig"
           echo "KUBECONFIG=$RUNNER_TEMP/kubeconfig" >> "$GITHUB_ENV"
       - id: gate
-        uses: kubefault/kubefault/pipelines/github@v0.2.0
+        # Replace OWNER/kubefault with the repository from which you got kubefault.
+        uses: OWNER/kubefault/pipelines/github@v0.2.0
         with:
           profile: all
       # A gate that blocks is when its reports are wanted.

@@ -23,11 +23,15 @@ refuse() {
 version=${INPUT_VERSION:-}
 if [[ $version == path ]]; then
   kubefault=(kubefault)
-else
-  if [[ -z $version ]]; then
-    version=$(node -p 'require(process.argv[1]).version' "$GITHUB_ACTION_PATH/../../package.json") ||
-      refuse 2 'this copy of the action does not know its version: set the input version'
+elif [[ -z $version ]]; then
+  # GitHub has downloaded the whole repository of this action. A package of kubefault is compiled already.
+  root=$GITHUB_ACTION_PATH/../..
+  if [[ ! -f $root/dist/src/cli/main.js ]]; then
+    (cd "$root" && npm ci --ignore-scripts --no-audit --no-fund --loglevel error && npm run -s build) >&2 ||
+      refuse 3 'kubefault could not be built: see the log of this step'
   fi
+  kubefault=(node "$root/dist/src/cli/main.js")
+else
   # A version, a range or a tag: anything else would be an address or another package to npm.
   if ! [[ $version =~ ^[~^]?[0-9A-Za-z][0-9A-Za-z.+-]*$ ]]; then
     refuse 2 'the input version is no version of a package, such as 0.2.0'

@@ -1,7 +1,5 @@
-# include: this file, and extend `.kubefault`. Every flag of `kubefault run` is a variable: --fail-on is KUBEFAULT_FAIL_ON.
-#
-#   include:
-#     - remote: https://.../pipelines/gitlab/kubefault.gitlab-ci.yml
+# Copy this file to your repository, include it, and extend `.kubefault`. Every flag of `kubefault run` is a variable: --fail-on
+# is KUBEFAULT_FAIL_ON.
 #
 # The job ends as kubefault does: 0 nothing blocks, 1 a finding blocks, 2 usage or configuration, 3 could not tell.
 .kubefault:

@@ -1,6 +1,6 @@
-# kubectl apply -k pipelines/kubernetes, or as a base of your own:
+# kubectl apply -k "$(kubefault path pipelines/kubernetes)", or copy this folder as a base of your own:
 #
-#   resources: [https://.../pipelines/kubernetes?ref=v0.2.0]
+#   resources: [kubernetes]
 #   images: [{ name: kubefault, newName: registry.example.org/kubefault, digest: 'sha256:...' }]
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

@@ -1,8 +1,8 @@
 #!/bin/sh
 # Prints a report of the last night. The default is the HTML page:
 #
-#   sh pipelines/kubernetes/last-night.sh > last-night.html
-#   sh pipelines/kubernetes/last-night.sh diff.txt
+#   sh last-night.sh > last-night.html
+#   sh last-night.sh diff.txt
 #
 # No running Pod mounts the volume of the reports. So this script starts the Job of the CronJob with another command, reads
 # the file and deletes the Job. NAMESPACE and CRON_JOB name the CronJob. The default of both is kubefault.

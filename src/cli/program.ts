@@ -3,12 +3,15 @@ import { Command, CommanderError, Help } from 'commander';
 import { failure, KubefaultError, reasonOf } from '../errors.ts';
 
 /** All commands. `load` imports the code of one command, so that other commands and the help start fast. */
-const commands: Readonly<Record<string, { readonly summary: string; readonly load: () => Promise<CommandModule> }>> = {
+export const commands: Readonly<
+  Record<string, { readonly summary: string; readonly load: () => Promise<CommandModule> }>
+> = {
   run: { summary: 'examine a cluster or a recording', load: () => import('./commands/run.ts') },
   rehearse: {
     summary: 'tell what a drain, a loss of Nodes or an upgrade would break',
     load: () => import('./commands/rehearse.ts'),
   },
+  init: { summary: 'write a configuration and a CI job for a first gate', load: () => import('./commands/init.ts') },
   list: { summary: 'list the checks', load: () => import('./commands/list.ts') },
   explain: {
     summary: 'print the page of a check, or what the check says about one object',
@@ -46,6 +49,10 @@ const commands: Readonly<Record<string, { readonly summary: string; readonly loa
   schema: { summary: 'print the JSON Schema of a file', load: () => import('./commands/schema.ts') },
   completion: { summary: 'print the completion script for a shell', load: () => import('./commands/completion.ts') },
   new: { summary: 'write a new check from the template', load: () => import('./commands/new.ts') },
+  path: {
+    summary: 'print the path of a manifest, chart or page of kubefault',
+    load: () => import('./commands/path.ts'),
+  },
   version: { summary: 'print the version', load: () => import('./commands/version.ts') },
 };
 

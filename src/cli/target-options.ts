@@ -37,7 +37,7 @@ export const targetOptions = (command: Command, clusters: 'one' | 'several' = 'o
 
 /** The option for the image of Pods that `--allow probe` starts. */
 export const probeImageOption = (): Option =>
-  envOption('--probe-image <image>', 'an image with Node.js for --allow probe (default on kind: the kubefault image)');
+  envOption('--probe-image <image>', 'an image with Node.js for --allow probe (default: node:22-slim of Docker Hub)');
 
 /** Adds the options for `--allow probe` and `--allow metrics`. */
 export const capabilityDetailOptions = (command: Command): Command =>

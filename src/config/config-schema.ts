@@ -47,7 +47,7 @@ export const configSchema = (checks: Readonly<Record<string, AnyCheck>>): JsonSc
     },
     profile: {
       enum: ['platform', 'workloads', 'all'],
-      description: 'Which checks run when none is named. Default: platform; with namespaces: all',
+      description: 'Which checks run when none is named. With namespaces, the default is all',
     },
     skip: names('Ids or globs of checks that do not run'),
     namespaces: names('Only objects in these namespaces are examined. Absent or empty: all namespaces'),
@@ -85,14 +85,14 @@ export const configSchema = (checks: Readonly<Record<string, AnyCheck>>): JsonSc
     probeImage: {
       type: 'string',
       minLength: 1,
-      description: 'The image with Node.js for the Pods that test the network',
+      description: 'The image with Node.js for the Pods that test the network. Default: node:22-slim of Docker Hub',
     },
     probePullSecret: {
       type: 'string',
       minLength: 1,
       description: 'The imagePullSecret for probeImage, in the namespace of the Pods',
     },
-    probeNodes: { type: 'integer', minimum: 1, description: 'From how many Nodes the network is tested' },
+    probeNodes: { type: 'integer', minimum: 1, description: 'From how many Nodes the network is tested. Default: 4' },
     prometheus: {
       type: 'string',
       pattern: '^https?://',
@@ -111,14 +111,15 @@ export const configSchema = (checks: Readonly<Record<string, AnyCheck>>): JsonSc
           pattern: '^v\\d+\\.\\d+',
           description: 'The target Kubernetes version of the next upgrade',
         },
-        clusterDomain: { type: 'string' },
+        clusterDomain: { type: 'string', description: 'The end of all DNS names in the cluster' },
         dns: {
           type: 'object',
+          description: 'Where cluster DNS runs',
           additionalProperties: false,
           properties: {
-            namespace: { type: 'string' },
-            service: { type: 'string' },
-            labels: { type: 'object', additionalProperties: { type: 'string' } },
+            namespace: { type: 'string', description: 'The namespace of its Service' },
+            service: { type: 'string', description: 'The name of its Service' },
+            labels: { type: 'object', additionalProperties: { type: 'string' }, description: 'The labels of its Pods' },
           },
         },
         schedulers: names('Valid values of spec.schedulerName in Pods'),

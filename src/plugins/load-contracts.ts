@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { failure, KubefaultError, reasonOf } from '../errors.ts';
 import { packageRoot } from '../package-root.ts';
 import type { Proven } from '../testing/define-contract.ts';
@@ -16,10 +17,10 @@ export const builtinChecks = join(packageRoot, 'checks');
 export const compiledChecks = join(packageRoot, 'dist/checks');
 
 /** The package has all fixtures in this file, because thousands of small files take 18 MB of a disk. */
-export const packedFixtures = join(packageRoot, 'dist/fixtures.json');
+export const packedFixtures = join(packageRoot, 'dist/fixtures.json.gz');
 
 const unpacked = async (id: string): Promise<FixtureFiles> =>
-  (JSON.parse(await readFile(packedFixtures, 'utf8')) as Record<string, FixtureFiles>)[id] ?? {};
+  (JSON.parse(gunzipSync(await readFile(packedFixtures)).toString()) as Record<string, FixtureFiles>)[id] ?? {};
 
 /** What `kubefault verify` needs to test one check. */
 export interface LoadedContract {

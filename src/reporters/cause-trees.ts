@@ -135,10 +135,16 @@ function branchesBelow(
   });
 }
 
+/** The numbers that every format states. Waived findings count too. */
+export const totalsOf = (trees: readonly CauseTree[]): { readonly findings: number; readonly causes: number } => ({
+  findings: trees.reduce((sum, { explained }) => sum + 1 + explained, 0),
+  causes: trees.length,
+});
+
 /** Counts findings and causes: `12 findings, 3 causes`. If no finding explains another, only `12 findings`. */
 export function countsOf(trees: readonly CauseTree[]): string {
-  const findings = trees.reduce((sum, { explained }) => sum + 1 + explained, 0);
-  return `${plural(findings, 'finding')}${findings > trees.length ? `, ${plural(trees.length, 'cause')}` : ''}`;
+  const { findings, causes } = totalsOf(trees);
+  return `${plural(findings, 'finding')}${findings > causes ? `, ${plural(causes, 'cause')}` : ''}`;
 }
 
 /** Names each incomplete check above the branch: `possibly via node/not-ready, not examined`. */

@@ -30,7 +30,8 @@ export const github: Reporter = async function* (events) {
     const shown = annotations.length > maxPerLevel ? annotations.slice(0, maxPerLevel - 1) : annotations;
     for (const { title, text } of shown) yield command(level, title, text);
     const more = annotations.length - shown.length;
-    if (more > 0) yield command(level, 'kubefault', `and ${plural(more, 'more finding')} like these: see the report`);
+    if (more > 0)
+      yield command(level, 'kubefault', `and ${plural(more, 'more annotation')} like these: see the report`);
   }
 };
 

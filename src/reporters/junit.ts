@@ -1,6 +1,7 @@
 import { groupBy } from '../group-by.ts';
 import type { RunEvent } from '../results/event.ts';
 import { type Case, casesOf } from './cases.ts';
+import { causeTrees, totalsOf } from './cause-trees.ts';
 import type { Reporter } from './reporter.ts';
 import { clean, oneLine } from './untrusted.ts';
 import { type WholeRun, wholeRuns } from './whole-run.ts';
@@ -111,11 +112,13 @@ function writeSuite(suite: Suite, id: number, output = ''): string {
   ].join('');
 }
 
-function writeProperties({ run: { start, end } }: Suite): string {
+function writeProperties({ run }: Suite): string {
+  const { start, end } = run;
   const properties = [
     ['target', start.target],
     ...start.bundle.map(({ plugin, version, digest }) => [`bundle.${plugin}`, `${version} ${digest}`]),
     ['exit', String(end.exit)],
+    ...Object.entries(totalsOf(causeTrees(run))).map(([name, count]) => [name, String(count)]),
   ].map(([name = '', value = '']) => `      <property${attributes({ name, value })}/>\n`);
   return `    <properties>\n${properties.join('')}    </properties>\n`;
 }

@@ -1,6 +1,7 @@
 import { groupBy } from '../group-by.ts';
 import { verdicts } from '../results/result.ts';
 import { casesOf } from './cases.ts';
+import { causeTrees, totalsOf } from './cause-trees.ts';
 import type { Reporter } from './reporter.ts';
 import { clean } from './untrusted.ts';
 import { type WholeRun, wholeRuns } from './whole-run.ts';
@@ -46,6 +47,11 @@ const metrics: readonly Metric[] = [
     name: 'kubefault_run_duration_seconds',
     help: 'How long the run took, waiting included.',
     samplesOf: ({ start, end }) => [[{}, (Date.parse(end.ended) - Date.parse(start.started)) / 1000]],
+  },
+  {
+    name: 'kubefault_run_causes',
+    help: 'Findings that no other finding explains.',
+    samplesOf: run => [[{}, totalsOf(causeTrees(run)).causes]],
   },
   {
     name: 'kubefault_checks',

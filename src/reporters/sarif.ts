@@ -6,7 +6,9 @@ import type { CheckResult, Finding } from '../results/result.ts';
 import { type Severity, severities } from '../results/severity.ts';
 import { isIncomplete } from '../results/verdict.ts';
 import type { Waived } from '../results/waiver.ts';
+import { repository } from '../version.ts';
 import { blocksWithoutFinding, type Case, casesOf } from './cases.ts';
+import { causeTrees, totalsOf } from './cause-trees.ts';
 import { encode, fingerprintOf, pathOfCheck, pathOfObject } from './location-of.ts';
 import { remedyTexts } from './remedy-lines.ts';
 import type { Reporter } from './reporter.ts';
@@ -83,6 +85,7 @@ function runOf(run: WholeRun, profile: SarifProfile): Json {
     ],
     columnKind: 'utf16CodeUnits',
     results: shown,
+    properties: totalsOf(causeTrees(run)),
   };
 }
 
@@ -120,7 +123,7 @@ function toolOf({ start, checks }: WholeRun): { readonly tool: Json; readonly ru
     tool: {
       driver: {
         fullName: 'kubefault: tests for the ways Kubernetes clusters fail',
-        informationUri: 'https://github.com/kubefault/kubefault',
+        ...(repository && { informationUri: repository }),
         ...component('kubefault'),
       },
       ...(extensions.length > 0 && { extensions: extensions.map(component) }),
@@ -172,22 +175,20 @@ interface RankedResult {
 }
 
 /** The rank of results that neither block nor have a finding. */
-const lastRank = severities.length + 1;
+const lastRank = 2 * severities.length + 1;
 
 /** The results of a case: its findings, then possibly a result about the check as a whole. */
 function resultsOf(testCase: Case, run: WholeRun, profile: SarifProfile): readonly RankedResult[] {
   const { failOn, failOnNew } = run.start;
   const { id: check, result } = testCase;
   const findings = (result?.findings ?? []).filter(({ waiver }) => profile === 'full' || !waiver);
-  const results = findings.map((finding): RankedResult => {
-    // Among equally urgent findings, the most severe finding comes first.
-    const severityRank = severities.indexOf(finding.severity) / severities.length;
-    return {
+  const results = findings.map(
+    (finding): RankedResult => ({
       check,
-      rank: urgencyOf(finding, failOn, failOnNew) + severityRank,
+      rank: urgencyOf(finding, failOn, failOnNew),
       result: resultOfFinding(check, finding, run, profile),
-    };
-  });
+    }),
+  );
   const ofCheck = summaryOf(testCase, profile, findings.length > 0);
   if (!ofCheck) return results;
   return [...results, { check, rank: ofCheck.rank, result: resultOfCheck(check, ofCheck, run, profile) }];

@@ -2,6 +2,7 @@ import { stringify } from 'yaml';
 import { groupBy } from '../group-by.ts';
 import { plural } from '../text/plural.ts';
 import { type Case, casesOf } from './cases.ts';
+import { causeTrees, countsOf } from './cause-trees.ts';
 import type { Reporter } from './reporter.ts';
 import { oneLine } from './untrusted.ts';
 import { type WholeRun, wholeRuns } from './whole-run.ts';
@@ -47,8 +48,9 @@ export const tap13: Reporter = async function* (events) {
   }
 };
 
-/** Whether the run blocks, and the name of the cluster. */
-const comment = (run: WholeRun): string => `# ${oneLine(`${gateText(run)}: ${run.start.target}`)}\n`;
+/** Whether the run blocks, the name of the cluster, and the number of findings. */
+const comment = (run: WholeRun): string =>
+  `# ${oneLine(`${gateText(run)}: ${run.start.target}`)}\n# ${countsOf(causeTrees(run))}\n`;
 
 const blocks = ({ status }: Case): boolean => status === 'fails' || status === 'blind';
 

@@ -47,10 +47,13 @@ export function blockReasonOfFinding(
 }
 
 /**
- * The rank of a finding in a report, from 0 for a critical finding that blocks. Findings that do not block come last.
+ * The rank of a finding in a report, from 0 for a critical finding that blocks. Findings that do not block follow, the
+ * most severe first. Waived findings come last.
  */
 export const urgencyOf = (finding: Finding | undefined, failOn: Threshold, onlyNew = false): number =>
-  finding && blockReasonOfFinding(finding, failOn, onlyNew) ? severities.indexOf(finding.severity) : severities.length;
+  finding && !finding.waiver
+    ? severities.indexOf(finding.severity) + (blockReasonOfFinding(finding, failOn, onlyNew) ? 0 : severities.length)
+    : 2 * severities.length;
 
 /**
  * Adds to a result whether the check blocks. Call this function again after waivers or a baseline changed the result.

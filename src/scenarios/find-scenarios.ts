@@ -87,7 +87,7 @@ async function load(folder: string, name: string): Promise<FoundScenario> {
   };
 }
 
-/** The path of `scenario.ts`. Built-in scenarios are compiled, but their manifests stay in the source folder. */
+/** The path of `scenario.ts`. A clone has the built-in scenarios compiled, which load faster. */
 function scenarioModule(folder: string, name: string, files: readonly string[]): string {
   const file = files.find(candidate => /^scenario\.[mc]?[jt]s$/.test(candidate));
   if (!file) throw failure('ERR_SCENARIO', { place: folder, reason: 'the folder contains no scenario.ts' });
@@ -96,8 +96,8 @@ function scenarioModule(folder: string, name: string, files: readonly string[]):
       place: folder,
       reason: 'the folder name must be a valid namespace name: at most 40 characters of a-z, 0-9 and -',
     });
-  const isBuiltin = folder === join(packageRoot, scenariosFolder, name);
-  return isBuiltin ? join(packageRoot, 'dist', scenariosFolder, name, 'scenario.js') : join(folder, file);
+  const compiled = join(packageRoot, 'dist', scenariosFolder, name, 'scenario.js');
+  return folder === join(packageRoot, scenariosFolder, name) && existsSync(compiled) ? compiled : join(folder, file);
 }
 
 /** Reads files, and all files that they import by a relative path. Returns the texts by path. */

@@ -179,7 +179,8 @@ async function suite(t: Test, { name, kubeconfig, kubectl: fed, onNode }: KindCl
   });
 
   // A Pod that does not come up holds up the rollout that it is part of.
-  const heldUp = /^rollout\/progress-deadline-exceeded Deployment shop\//;
+  // Without a grace, a Pod of the rollout before counts as stuck in the moment before the kubelet removes it.
+  const heldUp = /^(rollout\/progress-deadline-exceeded|workload\/stuck-terminating) Deployment shop\//;
   await fault('an image is misspelt', {
     inject: () => setImage('lab/bxo:1'),
     // An undo by hand would be a finding, because the manifest has another template.

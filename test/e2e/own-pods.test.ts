@@ -17,7 +17,7 @@ import { nodeImage } from './pipelines/node-image.ts';
 
 const missing = await lackingForKind();
 
-async function suite(t: Test, { kubeconfig, kubectl }: KindCluster): Promise<void> {
+async function suite(t: Test, { kubeconfig, kubectl, onNode }: KindCluster): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'kubefault-test-'));
   t.teardown(() => rmSync(folder, { recursive: true, force: true }));
   const image = await nodeImage();
@@ -96,11 +96,18 @@ async function suite(t: Test, { kubeconfig, kubectl }: KindCluster): Promise<voi
     t.equal(await leftovers('namespaces'), '', 'nothing is left');
   });
 
-  await t.test('without an image, the report says how to get one', async t => {
-    // Without docker, no image of this machine is found.
+  await t.test('without --probe-image, the Pods run the official image of Node.js', async t => {
+    // The Nodes get an image with that name, so that they pull nothing.
+    const rename = `ctr -n k8s.io images tag docker.io/${image} docker.io/library/node:22-slim`;
+    for (const node of ['control-plane', 'worker', 'worker2']) await onNode(node, rename);
     const result = await look([...network], { env: withoutDocker });
+    t.equal(result.exit, 0, reasonsOf(result));
+  });
+
+  await t.test('if the image cannot be pulled, the report says how to name another image', async t => {
+    const result = await look([...network, '--probe-image', 'localhost:1/node:22']);
     t.equal(result.exit, 3);
-    t.match(gapsOf(result)[0], { reason: 'not-served', remedy: /--probe-image.*docker build .*docker push/ });
+    t.match(JSON.stringify(result.checks), /--probe-image .*--probe-pull-secret/);
   });
 
   await t.test('the printed role is enough, and a smaller role is a gap', async t => {

@@ -5,6 +5,7 @@ import { promisify } from 'node:util';
 import t from 'tap';
 import { packageRoot } from '../../src/package-root.ts';
 import { report } from '../run-kubefault.ts';
+import { release } from './release.ts';
 
 const run = ([command = '', ...args]: readonly string[], cwd?: string): Promise<{ readonly stdout: string }> =>
   promisify(execFile)(command, args, { cwd });
@@ -22,9 +23,8 @@ t.setTimeout(600_000);
 t.test('kubefault does the same job however npm installs it', async t => {
   const own = outcome(await report(example));
   const folder = t.testdir({ packed: { 'package.json': '{}' }, git: { 'package.json': '{}' } });
-  const pack = ['npm', 'pack', packageRoot, '--ignore-scripts', '--json', '--pack-destination', folder];
-  const [{ filename }] = JSON.parse((await run(pack)).stdout);
-  for (const [from, source] of Object.entries({ packed: join(folder, filename), git: `git+file://${packageRoot}` })) {
+  const { npmPackage } = await release(folder);
+  for (const [from, source] of Object.entries({ packed: npmPackage, git: `git+file://${packageRoot}` })) {
     const cwd = join(folder, from);
     await run(['npm', 'install', '--prefer-offline', '--no-audit', '--no-fund', source], cwd);
     const program = join(cwd, 'node_modules/.bin/kubefault');
@@ -32,8 +32,11 @@ t.test('kubefault does the same job however npm installs it', async t => {
     const { code, stdout } = await run([program, ...args], cwd).catch(failed => failed);
     t.equal(code, 1, `${from}: ends as a run with findings`);
     t.same(outcome(JSON.parse(stdout)), own, `${from}: the same checks, by their digest, say the same`);
-    const { stdout: size } = await run(['du', '-sm', 'node_modules'], cwd);
-    t.ok(Number.parseInt(size, 10) <= 40, `${from}: an installation has at most 40 MB: ${size}`);
+    const { stdout: size } = await run(['du', '-sk', 'node_modules'], cwd);
+    t.ok(
+      Number.parseInt(size, 10) * 1024 < 30e6,
+      `${from}: an installation takes less than 30 MB of the disk: ${size}`,
+    );
     const recording = 'node_modules/kubefault/clusters/scenarios/selector-typo/recording.tar.gz';
     t.same(
       [join(recording, '../scenario.ts'), recording].map(file => existsSync(join(cwd, file))),

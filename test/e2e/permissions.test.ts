@@ -203,14 +203,14 @@ async function suite(): Promise<void> {
       ['get /livez?verbose', 'get /readyz?verbose', 'get /version'],
       'these are open to everybody who has logged in',
     );
-    t.notMatch(requestsOf(rules).join(), /\*| secrets|exec/);
+    t.notMatch(requestsOf(rules).join(), /\*| secrets(,|$)|exec/);
     t.ok(requestsOf(rules).includes('get nodes/proxy'));
     t.end();
   });
 
   await t.test('kubelets get no requests unless node-proxy is allowed', async t => {
     const { stdout } = await runKubefault(['rbac', '--no-config', '--plugin', readers, '--profile', 'all']);
-    t.notMatch(stdout, /\/proxy|\*|- secrets/);
+    t.notMatch(stdout, /\/proxy|\*|- secrets\n/);
   });
 
   // What is read of volumes, autoscalers and roles is needed only where there are some; the laws hold every declared read

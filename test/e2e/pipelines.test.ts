@@ -1,7 +1,8 @@
 import { execFile } from 'node:child_process';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
-import { join } from 'node:path';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { Kind } from 'kind-node-wrapper';
@@ -12,6 +13,7 @@ import { type KindCluster, lackingForKind, withKindCluster } from './kind-cluste
 import { needs } from './needs.ts';
 import { nodeImage } from './pipelines/node-image.ts';
 import { unreachable } from './pipelines/run-script.ts';
+import { release } from './release.ts';
 
 const run = promisify(execFile);
 const docker = async (...args: readonly string[]): Promise<string> =>
@@ -28,12 +30,13 @@ const image = `${repository}:${tag}`;
 const volume = `kubefault-test-${process.pid}`;
 const { version } = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8'));
 
-/** The image, as its head says that it is built; what npm gets comes over the network of the machine. */
-async function buildImage(): Promise<void> {
+/** Builds the image from an installed npm package. npm gets the dependencies over the network of the machine. */
+async function buildImage(npmPackage: string): Promise<void> {
   const base = await nodeImage();
-  const file = join(packageRoot, 'pipelines/container/Dockerfile');
+  await run('tar', ['-xzf', npmPackage], { cwd: dirname(npmPackage) });
+  const context = join(dirname(npmPackage), 'package');
   const args = ['--network', 'host', '--build-arg', `NODE_IMAGE=${base}`, '--build-arg', 'REVISION=here'];
-  await docker('build', '-q', ...args, '-f', file, '-t', image, packageRoot);
+  await docker('build', '-q', ...args, '-f', join(context, 'pipelines/container/Dockerfile'), '-t', image, context);
 }
 
 /** Nothing but /reports can be written to, by a user who is nobody. */
@@ -306,14 +309,23 @@ async function inCluster(t: Test, cluster: KindCluster): Promise<void> {
 /** All of it is one test: tap tidies up where nothing is left to be waited for. */
 const suite = (): Promise<unknown> =>
   t.test('the pipelines work on a real cluster', { timeout: 1_200_000 }, async t => {
+    const out = mkdtempSync(join(tmpdir(), 'kubefault-test-'));
     try {
-      await buildImage();
+      const { archive, npmPackage } = await release(out);
+      await buildImage(npmPackage);
       await inDocker(t);
       await withKindCluster(`pipelines-${process.pid}`, { workers: 0 }, async cluster => {
         await new Kind().loadImages(cluster.name, [image]);
+        await t.test('the archive gives a verdict in a container without Node.js', async t => {
+          await docker('cp', archive, `${cluster.name}-control-plane:/opt`);
+          const unpack = `cd /opt && ! command -v node && tar -xzf ${basename(archive)}`;
+          const gate = 'kubefault-*/kubefault run node/not-ready --kubeconfig /etc/kubernetes/admin.conf';
+          t.match(await cluster.onNode('control-plane', `${unpack} && ${gate}`), /^OK: nothing blocks/);
+        });
         await inCluster(t, cluster);
       });
     } finally {
+      rmSync(out, { recursive: true, force: true });
       await run('docker', ['volume', 'rm', '-f', volume]).catch(() => undefined);
       await run('docker', ['rmi', image]).catch(() => undefined);
     }

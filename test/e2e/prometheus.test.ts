@@ -61,6 +61,7 @@ async function suite(): Promise<void> {
       'json',
       '-c',
       config,
+      '--grace=0s',
       ...look,
       `${address}?cluster=prod`,
     ]);

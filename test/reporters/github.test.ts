@@ -10,7 +10,7 @@ t.test('annotations of one level stay within the limit of GitHub, and the last o
   const lines = await print();
   const errors = lines.filter(line => line.startsWith('::error '));
   t.equal(errors.length, 10);
-  const [, more] = /and (\d+) more findings like these/.exec(errors.at(-1) ?? '') ?? [];
+  const [, more] = /and (\d+) more annotations like these/.exec(errors.at(-1) ?? '') ?? [];
   t.ok(Number(more) > 0);
   t.ok(lines.filter(line => line.startsWith('::warning ')).length <= 10);
 });

@@ -39,6 +39,7 @@ export function linesOfResources(
   const onClosest = list(Pod, { node: closest?.node.metadata.name ?? '' }).filter(other => !isFinished(other));
   const requesters = onClosest
     .map(other => ({ other, amount: podRequests(other).get(scarce) ?? 0n }))
+    .filter(({ amount }) => amount > 0n)
     .toSorted((a, b) => (a.amount < b.amount ? 1 : a.amount > b.amount ? -1 : 0));
   return [
     `the Pod requests ${formatAmounts(podRequests(pod))}`,

@@ -1,7 +1,7 @@
 # Several clusters from one, each Pod a part of them, and one report. In the namespace of pipelines/kubernetes:
 #
 #   kubectl -n kubefault create secret generic kubefault-fleet --from-file=kubeconfig
-#   kubectl apply -k pipelines/kubernetes/fleet
+#   kubectl apply -k "$(kubefault path pipelines/kubernetes/fleet)"
 #   kubectl -n kubefault logs -f -l batch.kubernetes.io/job-name=kubefault-fleet,batch.kubernetes.io/job-completion-index=0
 #
 # A Job cannot be changed: `kubectl -n kubefault delete job kubefault-fleet` before the next one.

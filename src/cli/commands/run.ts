@@ -219,6 +219,8 @@ async function runOnSource(
   const evidence = new Evidence(source, runSettings.planned, runSettings.namespaces, isFrugal);
   const events: RunEvent[] = [];
   const problems: KubefaultError[] = [];
+  // The recording adds later lists, which a run of the recording does not read.
+  let examined: Evidence['tables'] = [];
   try {
     for await (const event of run({
       ...runSettings,
@@ -246,6 +248,7 @@ async function runOnSource(
       progress.show(event);
       events.push(event);
     }
+    examined = evidence.tables;
     if (flags.record !== undefined && !interruption.code()) {
       // The recording needs evidence that the run did not read.
       limit?.resume();
@@ -260,7 +263,7 @@ async function runOnSource(
     progress.done();
     if (!kept?.keep(context, current, evidence)) await source.close();
   }
-  return { events: flags.reproducible ? reproducible(events, evidence.tables) : events, problems };
+  return { events: flags.reproducible ? reproducible(events, examined) : events, problems };
 }
 
 /** Replaces old reports if a signal came before the run could begin. */

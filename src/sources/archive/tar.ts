@@ -3,10 +3,10 @@ import { stat } from 'node:fs/promises';
 import { pipeline } from 'node:stream/promises';
 import { setImmediate } from 'node:timers/promises';
 import { createGzip } from 'node:zlib';
-import { Header, Parser } from 'tar';
 import { failure, KubefaultError, reasonOf } from '../../errors.ts';
 import { sizeProblem } from '../../files/unpack.ts';
 import { writeAtomically } from '../../files/write-atomically.ts';
+import { Header, Parser } from './node-tar.ts';
 
 /** Receives the content of one file in chunks. */
 export interface Sink {

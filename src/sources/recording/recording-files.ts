@@ -2,10 +2,10 @@ import { createReadStream, type Dirent } from 'node:fs';
 import { open, readdir, stat } from 'node:fs/promises';
 import { basename, join, posix, relative, sep } from 'node:path';
 import { constants, gunzipSync } from 'node:zlib';
-import { Header } from 'tar';
 import { failure, KubefaultError, reasonOf } from '../../errors.ts';
 import { sizeProblem, unpack } from '../../files/unpack.ts';
 import { groupBy } from '../../group-by.ts';
+import { Header } from '../archive/node-tar.ts';
 import { readTar, type Sink } from '../archive/tar.ts';
 import { readZip } from '../archive/zip.ts';
 

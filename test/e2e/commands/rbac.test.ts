@@ -55,7 +55,7 @@ t.test('a recording needs every built-in resource, and the documents of its chec
   t.match(rules[0], { apiGroups: [''], verbs: ['list', 'watch'] });
   for (const resource of ['configmaps', 'nodes', 'pods', 'services']) t.ok(rules[0].resources.includes(resource));
   t.ok(rules.some(({ resources }: any) => resources.includes('cronjobs')));
-  t.notMatch(stdout, /\*|- secrets|\/proxy/);
+  t.notMatch(stdout, /\*|- secrets\n|\/proxy/);
   const [whole, part] = parseAllDocuments(
     (await withoutStack(t, ['rbac', '--no-config', '--record', 'service/target-port-mismatch', '-n', 'shop'])).stdout,
   ).map(document => document.toJS() as any);

@@ -155,23 +155,23 @@ t.test('a report folder may contain spaces, a dash and a dollar sign', async t =
   t.same([exit, outputs], [2, ['exit=2', 'verdict=error']]);
 });
 
+t.test('without a version, the action runs its own kubefault, and asks no registry', async t => {
+  const cwd = t.testdir({});
+  const { exit } = await step(cwd, { snapshot: shop, version: '' }, { npm: 'touch npm-ran' });
+  t.same([exit, existsSync(join(cwd, 'npm-ran'))], [1, false]);
+});
+
 t.test('exactly the requested version is installed', async t => {
   const npm = 'printf "%s\\n" "$@" > npm-args; test "$INPUT_VERSION" != 9.9.9';
-  const { version } = JSON.parse(readFileSync(join(packageRoot, 'package.json'), 'utf8'));
-  for (const [asked, installed] of [
-    ['', version],
-    ['0.3.1', '0.3.1'],
-    ['^1.0.0-rc.1', '^1.0.0-rc.1'],
-    ['latest', 'latest'],
-  ]) {
+  for (const version of ['0.3.1', '^1.0.0-rc.1', 'latest']) {
     const cwd = t.testdir({});
-    const main = join(cwd, '.temp', `kubefault-${installed}`, 'node_modules/kubefault/dist/src/cli');
+    const main = join(cwd, '.temp', `kubefault-${version}`, 'node_modules/kubefault/dist/src/cli');
     mkdirSync(main, { recursive: true });
     writeFileSync(join(main, 'main.js'), 'process.exitCode = 3');
-    const { exit } = await step(cwd, { snapshot: shop, version: asked ?? '' }, { npm });
+    const { exit } = await step(cwd, { snapshot: shop, version }, { npm });
     t.equal(exit, 3, 'that which was installed has run');
     const args = readFileSync(join(cwd, 'npm-args'), 'utf8').trimEnd().split('\n');
-    t.equal(args.at(-1), `kubefault@${installed}`);
+    t.equal(args.at(-1), `kubefault@${version}`);
     t.ok(args.includes('--ignore-scripts'));
   }
   for (const hostile of [
@@ -227,7 +227,7 @@ t.test('no workflow script interpolates untrusted input', async t => {
   // It takes a repository that actions and workflows lie in.
   const cwd = t.testdir({ '.git': {}, '.github': { workflows: {} }, pipelines: { github: {} } });
   const workflow = readFileSync(join(action, 'example.yaml'), 'utf8');
-  const local = workflow.replace(/kubefault\/kubefault\/pipelines\/github@v\S+/, './pipelines/github');
+  const local = workflow.replace(/OWNER\/kubefault\/pipelines\/github@v\S+/, './pipelines/github');
   t.not(local, workflow);
   writeFileSync(join(cwd, '.github/workflows/example.yaml'), local);
   writeFileSync(join(cwd, 'pipelines/github/action.yml'), readFileSync(join(action, 'action.yml'), 'utf8'));

@@ -93,7 +93,7 @@ t.test('the ServiceAccount of the run gets the role that `kubefault rbac` prints
   const [role] = of('ClusterRole');
   t.same(role, printed);
   for (const { verbs, resources } of role.rules) {
-    t.notOk(verbs.some((verb: string) => !['get', 'list'].includes(verb)));
+    t.notOk(verbs.some((verb: string) => !['get', 'list', 'watch'].includes(verb)));
     t.notOk(resources.some((resource: string) => /^secrets$|\*|proxy/.test(resource)));
   }
   t.same(parse(readFileSync(join(root, 'helm/kubefault/files/rules.yaml'), 'utf8')), printed.rules);

@@ -7,22 +7,24 @@ import type { Node } from '../../../resources/node.ts';
 import { version } from '../../../version.ts';
 import { ApiFailure } from '../api-failure.ts';
 
+/** The official image of Node.js. CRI-O refuses a name without a registry. */
+const defaultImage = 'docker.io/library/node:22-slim';
+
 /** The image that `pipelines/container/Dockerfile` builds. */
 const ownImage = `kubefault:${version}`;
 
-const remedy =
-  'name an image with Node.js 20 or newer that the Nodes can pull, such as --probe-image node:20-slim. ' +
-  `Or build the image of kubefault: docker build -f pipelines/container/Dockerfile -t REGISTRY/${ownImage} . && ` +
-  `docker push REGISTRY/${ownImage}, and then --probe-image REGISTRY/${ownImage}`;
+export const imageRemedy =
+  'name an image with Node.js 20 or newer that the Nodes can pull: --probe-image REGISTRY/node:22-slim. ' +
+  'For a private registry, add --probe-pull-secret NAME';
 
 /** The most time for one command of docker, in milliseconds. */
 const timeout = 60_000;
 
 /**
- * Returns the image for Pods of kubefault. On a kind cluster, an image of this machine is copied to the Nodes, and
- * the image of kubefault is the default.
+ * Returns the image for Pods of kubefault. On a kind cluster, an image of this machine is copied to the Nodes. If this
+ * machine has the image of kubefault, that image is the default there.
  *
- * @throws ApiFailure if there is no image
+ * @throws ApiFailure if kind cannot load the image
  */
 export async function imageFor(
   nodes: readonly Node[],
@@ -31,23 +33,19 @@ export async function imageFor(
 ): Promise<string> {
   const [, provider, cluster] =
     /^kind:\/\/(docker|podman|nerdctl)\/([^/]+)\//.exec(nodes[0]?.spec?.providerID ?? '') ?? [];
-  if (!provider || !cluster) {
-    if (wanted === undefined) throw new ApiFailure('not-served', 'no probe image is configured', { remedy });
-    return wanted;
-  }
-  const image = wanted ?? ownImage;
+  if (!provider || !cluster) return wanted ?? defaultImage;
   const run = (args: readonly string[]): Promise<string> =>
-    promisify(execFile)(provider, args, { timeout, signal }).then(({ stdout }) => stdout);
-  const isHere = await run(['image', 'inspect', '--format', 'found', '--', image]).catch(() => '');
-  if (!isHere) {
-    if (wanted !== undefined) return wanted;
-    throw new ApiFailure('not-served', `${provider} has no image ${ownImage}`, { remedy });
-  }
+    promisify(execFile)(provider, args, { timeout, signal }).then(
+      ({ stdout }) => stdout,
+      () => '',
+    );
+  const isHere = async (name: string): Promise<boolean> =>
+    (await run(['image', 'inspect', '--format', 'found', '--', name])) !== '';
+  const image = wanted ?? ((await isHere(ownImage)) ? ownImage : defaultImage);
+  if (!(await isHere(image))) return image;
   const found = await Promise.all(
     nodes.map(async ({ metadata: { name } }) => {
-      const images = await run(['exec', name, 'ctr', '--namespace', 'k8s.io', 'images', 'list', '--quiet']).catch(
-        () => '',
-      );
+      const images = await run(['exec', name, 'ctr', '--namespace', 'k8s.io', 'images', 'list', '--quiet']);
       const isLoaded = images.split('\n').some(line => line === image || line.endsWith(`/${image}`));
       return isLoaded ? [] : [name];
     }),
@@ -58,7 +56,8 @@ export async function imageFor(
     const kind = new Kind({ provider: provider as Provider, signal });
     await kind.loadImages(cluster, [image], { nodes: missing });
   } catch (error) {
-    throw new ApiFailure('not-served', `kind cannot load image ${image}: ${redact(reasonOf(error))}`, { remedy });
+    const detail = `kind cannot load image ${image}: ${redact(reasonOf(error))}`;
+    throw new ApiFailure('not-served', detail, { remedy: imageRemedy });
   }
   return image;
 }

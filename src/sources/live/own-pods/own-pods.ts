@@ -7,7 +7,7 @@ import type { Node, Pod } from '../../../resources/index.ts';
 import type { RawObject } from '../../raw-object.ts';
 import type { ApiClient } from '../api-client.ts';
 import { ApiFailure, abortFailure } from '../api-failure.ts';
-import { imageFor } from './image-for.ts';
+import { imageFor, imageRemedy } from './image-for.ts';
 import { containerName, jobManifest, type OwnPod, ofRun, podTemplate, selectorOfPod } from './manifests.ts';
 import { ProberConnection } from './prober-connection.ts';
 
@@ -210,8 +210,12 @@ export class OwnPods {
       if (pod && running && podIP) return { name: pod.metadata.name, address: podIP };
       const isHopeless = phase === 'Failed' || /Image|Config|CreateContainer/.test(waiting?.reason ?? '');
       const found = [waiting?.reason, waiting?.message, reason, message].filter(Boolean).join(': ') || phase;
-      if (isHopeless || Date.now() > deadline)
-        throw new ApiFailure('not-served', `the Pod on Node ${node} does not start: ${found ?? 'no Pod was created'}`);
+      if (isHopeless || Date.now() > deadline) {
+        const detail = `the Pod on Node ${node} does not start: ${found ?? 'no Pod was created'}`;
+        // A Node that cannot reach the registry stays in ContainerCreating until the pull times out.
+        const isPulling = /Image|ContainerCreating/.test(waiting?.reason ?? '');
+        throw new ApiFailure('not-served', detail, isPulling ? { remedy: imageRemedy } : {});
+      }
       await this.#wait();
     }
   }
