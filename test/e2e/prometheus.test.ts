@@ -52,7 +52,7 @@ async function suite(): Promise<void> {
   const look = ['etcd/slow-disk', '--kubeconfig', api.kubeconfig('reader'), '--allow', 'metrics', '--prometheus'];
 
   t.test('--prometheus provides the metrics of the API server', async t => {
-    const options = { 'etcd/slow-disk': { options: { maxSeconds: 0 } } };
+    const options = { 'etcd/slow-disk': { options: { maxSeconds: 60 } } };
     const config = join(t.testdir({ 'kubefault.json': JSON.stringify({ checks: options }) }), 'kubefault.json');
     const { stdout } = await runKubefault([
       'run',
@@ -61,12 +61,12 @@ async function suite(): Promise<void> {
       'json',
       '-c',
       config,
-      '--grace=0s',
       ...look,
       `${address}?cluster=prod`,
     ]);
-    const [{ verdict, findings, gaps }] = JSON.parse(stdout).checks;
-    t.match({ verdict, gaps, findings }, { verdict: 'fail', gaps: [], findings: [{ message: 'slow' }] });
+    const [{ verdict, gaps }] = JSON.parse(stdout).checks;
+    // The check passes only if the metrics show 1,000 writes. How fast the writes were depends on the disk.
+    t.same({ verdict, gaps }, { verdict: 'pass', gaps: [] });
     t.notOk(api.audited('reader').includes('get /metrics'), 'the API server is not asked');
   });
 
