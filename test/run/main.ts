@@ -28,7 +28,7 @@ const compiled = (file: string): string => file.replace('test/', 'dist/test/').r
 const groups = groupBy(files, file => (/^test\/e2e\/[^/]+$|^clusters\//.test(file) ? file : dirname(file)));
 
 /** These groups take longest, so they start first. */
-const slowest = /contracts|scenarios$|recording$|commands|cli$|pipelines$|e2e\/(kind|pipelines)\./;
+const slowest = /contracts|scenarios$|recording$|commands|cli$|pipelines$|e2e\/(kind|pipelines|run-kind-cluster)\./;
 
 const jobs: (readonly [name: string, command: string, ...args: string[]])[] = [...groups]
   .toSorted(([a], [b]) => Number(slowest.test(b)) - Number(slowest.test(a)))

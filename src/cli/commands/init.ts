@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
-import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { dirname, join, relative } from 'node:path';
 import { type Command, Option } from 'commander';
+import { findConfig } from '../../config/find-config.ts';
 import { failure, reasonOf } from '../../errors.ts';
 import { packageRoot } from '../../package-root.ts';
 import { archiveName, downloadAddress, repository, version } from '../../version.ts';
@@ -54,8 +55,9 @@ export function define(command: Command): void {
     )
     .action(async ({ ci }: { readonly ci?: string }) => {
       const system = ci ? ciSystems[ci] : Object.values(ciSystems).find(({ signs }) => signs.some(existsSync));
-      const config = (await readdir('.')).find(name => /^kubefault\.config\.\w+$/.test(name));
-      const files = { [config ?? 'kubefault.config.yaml']: 'init/kubefault.config.yaml', ...system?.files };
+      // A new configuration would hide the configuration of a folder above.
+      const config = relative('.', findConfig('.') ?? 'kubefault.config.yaml');
+      const files = { [config]: 'init/kubefault.config.yaml', ...system?.files };
       const values = await templateValues();
       const lines: string[] = [];
       let needsArchive = false;

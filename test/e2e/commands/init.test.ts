@@ -38,6 +38,12 @@ t.test('init overwrites nothing, and adds no second configuration', async t => {
   t.same(Object.fromEntries(readdirSync(cwd).map(name => [name, readFileSync(join(cwd, name), 'utf8')])), files);
 });
 
+t.test('init does not hide the configuration of a folder above', async t => {
+  const cwd = join(t.testdir({ 'kubefault.config.yaml': '', team: {} }), 'team');
+  t.match((await runKubefault(['init'], { cwd })).stdout, 'Kept ../kubefault.config.yaml');
+  t.same(readdirSync(cwd), []);
+});
+
 t.test('if the project depends on kubefault, the job installs with npm', async t => {
   const cwd = t.testdir({ 'package.json': '{ "devDependencies": { "kubefault": "file:kubefault.tgz" } }' });
   const { stdout } = await runKubefault(['init', '--ci', 'shell'], { cwd });
