@@ -20,7 +20,7 @@ const { values } = parseArgs({
 });
 const [runs, namespace] = [5, 'team-00001'];
 
-/** Pods of 2 KiB, as plain manifests give them: without managed fields, environment and security context. */
+/** Pods as plain manifests give them: without managed fields, environment and security context. */
 const small = (object: KubernetesObject): KubernetesObject =>
   JSON.parse(JSON.stringify(object), (key, value) =>
     object.metadata.namespace?.startsWith('team-') && /^(managedFields|env|securityContext|volumeMounts)$/.test(key)
