@@ -6,7 +6,8 @@ import { defaults } from '../src/config/config.ts';
 import { groupBy } from '../src/group-by.ts';
 import { packageRoot } from '../src/package-root.ts';
 import { defaultSettings } from '../src/sdk/settings.ts';
-import { reexportsOf, table } from './markdown.ts';
+import { table } from './markdown.ts';
+import { reexportsOf } from './source-exports.ts';
 
 const code = (text: unknown): string => `\`${text}\``;
 /** Markdown would read globs as emphasis, and placeholders as HTML. */

@@ -1,7 +1,8 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { packageRoot } from '../src/package-root.ts';
-import { type Export, exportsOf, reexportsOf, table } from './markdown.ts';
+import { table } from './markdown.ts';
+import { type Export, exportsOf, reexportsOf } from './source-exports.ts';
 
 const folder = join(packageRoot, 'src/sdk');
 

@@ -1,7 +1,7 @@
 /** A part of the evidence that an examination has read. A later look finds out whether the part has changed. */
 export interface Dependency {
   isStale: boolean;
-  /** What a fact for `derive` has read. A fact can read more at any time, because it can return functions. */
+  /** Holds the evidence that a fact for `derive` has read. If the fact returns functions, the set can grow later. */
   readonly parts?: Set<Dependency>;
 }
 

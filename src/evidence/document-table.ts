@@ -41,7 +41,7 @@ export const documentGap = (want: DocumentRequest, reason: GapReason, detail: st
 export class DocumentTable {
   readonly #read = new Map<string, Read>();
   #closed = false;
-  /** By the id of a kind of document. */
+  /** Each kind of document has a dependency. The key is the id of the kind. */
   readonly #dependencies = new Map<string, Dependency>();
 
   /**

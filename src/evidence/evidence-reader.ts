@@ -7,7 +7,7 @@ import type { Dependency } from './dependency.ts';
 import { type DocumentRequest, DocumentTable, type Read } from './document-table.ts';
 import { GapError, type GapObserver, observeGaps, setObserver, throwGap } from './gap-error.ts';
 import { anytime, type Interval, intervalOver, timeless } from './interval.ts';
-import type { AnyObject, Table } from './table.ts';
+import { type AnyObject, lastReadAt, type Table } from './table.ts';
 
 /** Is told what a check reads while it examines one object, or what a fact for `derive` reads. */
 interface ReadListener {
@@ -134,7 +134,7 @@ export class EvidenceReader {
     onRead?: (step: ReadStep) => void,
   ) {
     this.#families = families;
-    this.newest = Math.max(...tables.map(({ at }) => at.to).filter(Number.isFinite));
+    this.newest = lastReadAt(tables);
     this.#documents = documents;
     this.#onRead = onRead;
     this.#tables = new Map(

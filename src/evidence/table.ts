@@ -61,7 +61,7 @@ export class Table {
   readonly #byName: ReadonlyMap<string, ReadonlyMap<string, AnyObject>>;
   readonly #indexes: Map<string, Index>;
   #sections: ReadonlyMap<number, readonly Section[]> | undefined;
-  /** By namespace. Undefined stands for the whole list. */
+  /** Each namespace that was read has a dependency. The key undefined stands for the whole list. */
   readonly #dependencies = new Map<string | undefined, Dependency>();
 
   /** `earlier` is the same list in the look before. What depends on its changed namespaces becomes stale. */
@@ -244,6 +244,10 @@ export class Table {
     return index;
   }
 }
+
+/** Returns the latest time at which any of these lists may have been read. Without a known time, returns -Infinity. */
+export const lastReadAt = (tables: readonly Table[]): number =>
+  Math.max(...tables.map(({ at }) => at.to).filter(Number.isFinite));
 
 const objectsOfSection = 200;
 

@@ -12,6 +12,8 @@ const longestName = 512;
 /** The cases of one layer of one cluster. */
 interface Suite {
   readonly run: WholeRun;
+  /** The findings and causes of the whole run. */
+  readonly totals: ReturnType<typeof totalsOf>;
   readonly layer: string;
   readonly cases: readonly Case[];
 }
@@ -62,9 +64,10 @@ export const surefire: Reporter = async function* (events) {
 
 /** Collects the events of all clusters, and groups their cases by layer. */
 async function suitesOf(events: AsyncIterable<RunEvent>): Promise<readonly Suite[]> {
-  return (await wholeRuns(events)).flatMap(run =>
-    [...groupBy(casesOf(run), ({ layer }) => layer)].map(([layer, cases]) => ({ run, layer, cases })),
-  );
+  return (await wholeRuns(events)).flatMap(run => {
+    const totals = totalsOf(causeTrees(run));
+    return [...groupBy(casesOf(run), ({ layer }) => layer)].map(([layer, cases]) => ({ run, totals, layer, cases }));
+  });
 }
 
 /** The attributes that count the cases of some suites, and add up their time. */
@@ -112,13 +115,12 @@ function writeSuite(suite: Suite, id: number, output = ''): string {
   ].join('');
 }
 
-function writeProperties({ run }: Suite): string {
-  const { start, end } = run;
+function writeProperties({ run: { start, end }, totals }: Suite): string {
   const properties = [
     ['target', start.target],
     ...start.bundle.map(({ plugin, version, digest }) => [`bundle.${plugin}`, `${version} ${digest}`]),
     ['exit', String(end.exit)],
-    ...Object.entries(totalsOf(causeTrees(run))).map(([name, count]) => [name, String(count)]),
+    ...Object.entries(totals).map(([name, count]) => [name, String(count)]),
   ].map(([name = '', value = '']) => `      <property${attributes({ name, value })}/>\n`);
   return `    <properties>\n${properties.join('')}    </properties>\n`;
 }

@@ -26,7 +26,7 @@ interface Times {
 /** Milliseconds in which the requests for a proof leave, before checks keep the process busy. */
 const timeToConnect = 150;
 
-/** Without watches, the pause between two looks grows by this factor, up to this many milliseconds. */
+/** The pause between two looks grows if a look has to list again. `longestPause` is in milliseconds. */
 const [growthOfPause, longestPause] = [1.5, 30_000];
 
 /** How often a run tries to prove that its lists are current. */
@@ -127,7 +127,7 @@ class Looks {
     return this.#options.signal.aborted || this.#options.limit?.reached !== undefined;
   }
 
-  /** In the order of the plan. */
+  /** Returns the latest examination of each check, in the order of the plan. */
   get examined(): readonly ExaminedCheck[] {
     return this.#options.plan.selected.flatMap(({ id }) => this.#latest.get(id) ?? []);
   }

@@ -1,4 +1,4 @@
-import type { Table } from '../evidence/table.ts';
+import { lastReadAt, type Table } from '../evidence/table.ts';
 import { remedyOf } from '../repairs/remedy.ts';
 import type { Ref } from '../resources/resource.ts';
 import { formatRef, toRef } from '../resources/to-ref.ts';
@@ -134,7 +134,7 @@ export const notWaitedFor = 'not waited for, because the exit code cannot change
  */
 export function reproducible(events: readonly RunEvent[], tables: readonly Table[]): readonly RunEvent[] {
   const epoch = 0;
-  const newest = Math.max(...tables.map(({ at }) => at.to).filter(Number.isFinite), epoch);
+  const newest = Math.max(lastReadAt(tables), epoch);
   const time = new Date(newest).toISOString();
   return events.map(event => {
     if (event.type === 'start') return { ...event, started: time, notes: [] };

@@ -1,5 +1,5 @@
 import { type AnyDocument, isDocument } from '../documents/document.ts';
-import type { Table } from '../evidence/table.ts';
+import { lastReadAt, type Table } from '../evidence/table.ts';
 import { type AnyResource, kindOf } from '../resources/resource.ts';
 import type { GapReason } from '../results/gap.ts';
 import { reaches, type Threshold } from '../results/severity.ts';
@@ -117,7 +117,7 @@ function openChecks(
   { failOn, timeLeft }: Omit<LookOptions, 'pause'>,
 ): readonly ExaminedCheck[] {
   // Findings settle by the server's clock. The newest list shows the time of that clock.
-  const serverTime = Math.max(...tables.map(({ at }) => at.to).filter(Number.isFinite));
+  const serverTime = lastReadAt(tables);
   const deadline = serverTime + timeLeft;
   return examined.filter(({ entry, examination }) => {
     if (examination.error !== undefined) return false;

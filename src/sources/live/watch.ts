@@ -33,7 +33,7 @@ export class Watch {
   readonly #onChange: (namespace: string | undefined) => void;
   #objects: readonly AnyObject[];
   #resourceVersion: string;
-  /** What is not in `#objects` yet. Undefined stands for a deleted object. */
+  /** Holds the changes that `#objects` lacks so far. The value undefined stands for a deleted object. */
   readonly #changes = new Map<string, AnyObject | undefined>();
   #failedConnections = 0;
   #running: { readonly stop: AbortController; readonly ended: Promise<void> } | undefined;

@@ -8,7 +8,7 @@ import { type ListToWatch, Watch } from './watch.ts';
 /** The watches of a live cluster, one for each list that was read. */
 export class LiveWatches implements Watches {
   readonly #client: ApiClient;
-  /** By the path of the list. */
+  /** The key is the API path of the list. */
   readonly #watches = new Map<string, Watch>();
   readonly #changes = new EventEmitter<{ change: [AnyResource, string | undefined] }>();
   /** The ids of the resources that the run wants to be watched. */
